@@ -9,15 +9,21 @@ import (
 // Account returns the record of an account and its revision. If there is none, the
 // error is both model.ErrNotFound and ErrNotFound.
 func (g *Group) Account(ref model.Ref) (a model.Account, rev uint64, err error) {
-	err = g.view(accountKey(ref), func(v []byte, r uint64) (err error) {
+	err = g.viewAccount(ref, func(v []byte, r uint64) (err error) {
 		rev = r
 		a, err = decodeAccount(ref, v)
 		return err
 	})
-	if errors.Is(err, ErrNotFound) {
-		return model.Account{}, 0, errNoAccount
-	}
 	return a, rev, err
+}
+
+// viewAccount is [Group.view] for the record of an account.
+func (g *Group) viewAccount(ref model.Ref, fn func(value []byte, rev uint64) error) error {
+	err := g.view(accountKey(ref), fn)
+	if errors.Is(err, ErrNotFound) {
+		return errNoAccount
+	}
+	return err
 }
 
 // Accounts calls fn with the accounts after the given one, in order of tenant and id,

@@ -81,6 +81,10 @@ func (g *Group) apply(applied Applied, entries []Command, indexed bool) ([]Resul
 	}
 	if err == nil {
 		g.grants.add(ap.granted)
+		g.db.records.invalidate(ap.accounts)
+		if ap.anyAccount {
+			g.db.records.invalidateAll()
+		}
 	}
 	if err != nil { // nothing was written
 		clear(g.revisions)
@@ -106,6 +110,9 @@ type applier struct {
 	changes tally  // of all entries
 	// granted are the grants of which a holder was written.
 	granted []uint64
+	// accounts are the hashes of the accounts that were written. If anyAccount is true, there may be others.
+	accounts   []uint64
+	anyAccount bool
 	// uncounted is true if a range with accounts was deleted: they were not counted.
 	uncounted bool
 }
@@ -342,6 +349,9 @@ func decodeBounds(v []byte, b *storagepb.ListBounds) error {
 }
 
 func (ap *applier) write(index uint64, b *Batch) error {
+	if !b.writtenAccounts(func(hash uint64) { ap.accounts = append(ap.accounts, hash) }) {
+		ap.anyAccount = true
+	}
 	for _, r := range b.DeleteRanges {
 		if bytes.Compare(r.Lo, r.Hi) >= 0 {
 			continue

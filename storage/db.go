@@ -23,6 +23,7 @@ type DB struct {
 	watch   io.Closer // the disk watchdog
 	failer  failer
 	notes   *Journal
+	records recordCache
 	syncs   syncPacer
 	synced  atomic.Uint64 // see Metrics.Syncs
 

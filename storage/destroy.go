@@ -41,6 +41,7 @@ func (g *Group) Destroy() error {
 	if err = errors.Join(err, b.Close()); err != nil {
 		return fmt.Errorf("destroy group %d: %w", g.id, err)
 	}
+	g.db.records.invalidateAll()
 	g.log.Store(nil)
 	g.applied.Store(nil)
 	g.counts.replace(tally{})

@@ -42,6 +42,7 @@ func (g *Group) install(im *importer) error {
 		return err
 	}
 	g.index.invalidate()
+	g.db.records.invalidateAll()
 	g.applied.Store(&im.applied)
 	g.counts.replace(im.totals)
 	clear(g.revisions)

@@ -21,9 +21,11 @@ type WriteScanner struct{ parts Batch }
 // false if the batch may write other records too, because it deletes a range or cannot be read.
 func (s *WriteScanner) Scan(batch []byte, fn func(hash uint64)) (complete bool) {
 	b := &s.parts
-	if b.decode(batch) != nil {
-		return false
-	}
+	return b.decode(batch) == nil && b.writtenAccounts(fn)
+}
+
+// writtenAccounts is [WriteScanner.Scan] for a batch that has been decoded.
+func (b *Batch) writtenAccounts(fn func(hash uint64)) (complete bool) {
 	for _, r := range b.DeleteRanges {
 		if bytes.Compare(r.Lo, []byte{tagAccount + 1}) < 0 && bytes.Compare(r.Hi, []byte{tagAccount}) > 0 {
 			return false

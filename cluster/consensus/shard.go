@@ -76,6 +76,16 @@ func (s *Shard) Load(ref model.Ref) (model.Account, uint64, error) {
 	return g.state.Account(ref)
 }
 
+// LoadShared is like Load, but faster for accounts that are read often. The record must not be changed; see
+// [storage.Group.SharedAccount].
+func (s *Shard) LoadShared(ref model.Ref) (*model.Account, error) {
+	g, err := s.h.open(s.id)
+	if err != nil {
+		return nil, err
+	}
+	return g.state.SharedAccount(ref)
+}
+
 // Commit writes a change of one account and returns the record's new revision. Errors
 // are those of [Group.Propose]; model.ErrConflict means that the record does not
 // have the expected revision. A change that contradicts itself is refused with

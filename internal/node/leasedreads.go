@@ -11,9 +11,9 @@ import (
 // leasedReads implements route.Leased with this node's replicas and their read leases.
 type leasedReads struct{ core *Core }
 
-func (l leasedReads) record(shard int, ref model.Ref) (rec model.Account, ok bool) {
+func (l leasedReads) record(shard int, ref model.Ref) (rec *model.Account, ok bool) {
 	var err error
-	current := l.core.Member.ReadLeased(uint16(shard), ref, func() { rec, _, err = l.core.host.Store(uint16(shard)).Load(ref) })
+	current := l.core.Member.ReadLeased(uint16(shard), ref, func() { rec, err = l.core.host.Store(uint16(shard)).LoadShared(ref) })
 	return rec, current && err == nil
 }
 
@@ -23,13 +23,16 @@ func (l leasedReads) Token(ctx context.Context, shard int, ref model.Ref, minTTL
 	if !ok {
 		return model.Token{}, false
 	}
-	return l.core.Actors.TokenFrom(ctx, &rec, minTTL)
+	return l.core.Actors.TokenFrom(ctx, rec, minTTL)
 }
 
 // Account implements route.Leased.
 func (l leasedReads) Account(shard int, ref model.Ref) (model.Account, bool) {
 	rec, ok := l.record(shard, ref)
-	return rec, ok && !actors.NeedsLeader(&rec)
+	if !ok || actors.NeedsLeader(rec) {
+		return model.Account{}, false
+	}
+	return rec.Clone(), true
 }
 
 // ShardAccounts implements route.Leased.
