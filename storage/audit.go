@@ -24,8 +24,8 @@ func EncodeAudit(s audit.Step) ([]byte, error) {
 		Checks: []Check{{Key: auditKey, Revision: s.Expect}},
 		Puts:   []Put{{Key: auditKey, Value: head}},
 	}
-	if s.Record != nil {
-		b.Puts = append(b.Puts, Put{Key: appendNumber(auditKey, s.Head.Next-1), Value: s.Record})
+	for _, r := range s.Records {
+		b.Puts = append(b.Puts, Put{Key: appendNumber(auditKey, r.Number), Value: r.Sealed})
 	}
 	for number := s.Remove; number < s.Head.First; number++ {
 		b.Deletes = append(b.Deletes, appendNumber(auditKey, number))

@@ -35,7 +35,7 @@ func TestKindsDoNotMeet(t *testing.T) {
 			Ref: a.Ref, After: a, Lines: []model.Line{{At: t0, What: model.WhatCreated}}, Revoke: []model.Revocation{{ID: "r", Account: account(a.Ref, t0), At: at}},
 			Events: []model.Event{{ID: fmt.Sprint(i), Type: model.EventCreated, Ref: a.Ref, At: t0}},
 		}))
-		next(EncodeAudit(audit.Step{Expect: uint64(2 * i), Head: audit.Head{First: 1, Next: uint64(i) + 2}, Record: []byte{byte(i)}}))
+		next(EncodeAudit(audit.Step{Expect: uint64(2 * i), Head: audit.Head{First: 1, Next: uint64(i) + 2}, Records: []audit.Stored{{Number: uint64(i) + 1, Sealed: []byte{byte(i)}}}}))
 	}
 	d := delivery.Delivery{Webhook: "hook", Place: delivery.Place{At: 1, Pos: 1}, State: delivery.Pending, NextAt: t0, Event: model.Event{ID: "0", Ref: ref(0)}}
 	next(EncodeStep(delivery.Step{Ledger: delivery.Ledger{Cursor: 1}, Standings: []delivery.Standing{{Webhook: "hook"}}, Writes: []delivery.Write{{After: &d}}}))

@@ -68,9 +68,7 @@ func (s *stepStore) Commit(_ context.Context, step Step) (err error) {
 	}
 	s.head, s.rev = step.Head, s.rev+1
 	s.records = slices.DeleteFunc(s.records, func(r Stored) bool { return r.Number < step.Head.First })
-	if step.Record != nil {
-		s.records = append(s.records, Stored{step.Head.Next - 1, step.Record})
-	}
+	s.records = append(s.records, step.Records...)
 	return err
 }
 

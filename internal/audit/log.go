@@ -28,11 +28,11 @@ type Sent struct {
 	At     time.Time `json:"at"`
 }
 
-// Step is one change of a log: it appends a record, or none, and removes the oldest ones.
+// Step is one change of a log: it appends any number of records, and removes the oldest ones.
 type Step struct {
-	Expect uint64 // the revision of the head before
-	Head   Head
-	Record []byte // its number is Head.Next-1; nil: none
+	Expect  uint64 // the revision of the head before
+	Head    Head
+	Records []Stored // the last one has the number Head.Next-1
 	// Remove is the oldest record before; those up to Head.First are removed.
 	Remove uint64
 }
@@ -79,27 +79,33 @@ const (
 	sentAtMost = 64
 )
 
-// Append appends a parcel, unless that was done before. From time to time it also removes old
-// records, faster than it appends new ones.
-func (l *Log) Append(ctx context.Context, s Store, p Parcel) error {
+// Append appends a record for each parcel that was not appended before, in one step. From time to
+// time it also removes old records, faster than it appends new ones.
+func (l *Log) Append(ctx context.Context, s Store, parcels ...Parcel) error {
 	key, err := l.Key(ctx)
 	if err != nil {
 		return err
 	}
 	return l.step(ctx, s, func(h *Head, step *Step) (bool, error) {
-		if sent := h.Written[p.Node]; sent.Boot == p.Boot && sent.Number >= p.Number {
-			return false, nil
-		}
-		if h.Next%removeEvery == 0 {
-			if h.First, err = l.firstKept(s, *h); err != nil {
+		for _, p := range parcels {
+			if sent := h.Written[p.Node]; sent.Boot == p.Boot && sent.Number >= p.Number {
+				continue
+			}
+			if h.Next%removeEvery == 0 {
+				if h.First, err = l.firstKept(s, *h); err != nil {
+					return false, err
+				}
+			}
+			r := Record{Number: h.Next, Before: h.Sum, At: time.Now().UTC(), Parcel: p}
+			sealed, err := r.seal(key)
+			if err != nil {
 				return false, err
 			}
+			step.Records = append(step.Records, Stored{r.Number, sealed})
+			h.Next, h.Sum = h.Next+1, sumOfRecord(sealed)
+			h.note(p, r.At)
 		}
-		r := Record{Number: h.Next, Before: h.Sum, At: time.Now().UTC(), Parcel: p}
-		step.Record, err = r.seal(key)
-		h.Next, h.Sum = h.Next+1, sumOfRecord(step.Record)
-		h.note(p, r.At)
-		return true, err
+		return len(step.Records) > 0, nil
 	})
 }
 

@@ -14,9 +14,12 @@ import (
 
 // Bounds of what a node has not sent yet.
 const (
-	// gather is how long entries wait for others. A node that dies loses these, and those that
+	// gather is how long entries wait for others at most. A node that dies loses these, and those that
 	// are being written.
-	gather = 250 * time.Millisecond
+	gather = 500 * time.Millisecond
+	// sendTurns is how many moments of that time the groups share among them, so that callers never wait
+	// behind the records of all groups.
+	sendTurns = 8
 	// maxPending is how many entries wait while a shard has no owner. Further ones are lost, and
 	// counted.
 	maxPending = 100_000
@@ -57,12 +60,13 @@ type Recorder struct {
 	lost    atomic.Int64
 	written atomic.Int64
 
-	mu     sync.Mutex
-	queues map[uint16]*queue
-	closed bool
-	cancel context.CancelFunc
-	ctx    context.Context
-	work   sync.WaitGroup
+	mu      sync.Mutex
+	queues  map[uint16]*queue
+	closed  bool
+	closing chan struct{} // closed when closed is set
+	cancel  context.CancelFunc
+	ctx     context.Context
+	work    sync.WaitGroup
 }
 
 // queue has the entries for one group. While there are any, a goroutine sends them.
@@ -75,7 +79,7 @@ type queue struct {
 // NewRecorder returns a Recorder. It must be stopped.
 func NewRecorder(c RecorderConfig) *Recorder {
 	ctx, cancel := context.WithCancel(context.Background())
-	return &Recorder{cfg: c, queues: make(map[uint16]*queue), ctx: ctx, cancel: cancel}
+	return &Recorder{cfg: c, queues: make(map[uint16]*queue), closing: make(chan struct{}), ctx: ctx, cancel: cancel}
 }
 
 // Stats are counts since the start.
@@ -136,11 +140,21 @@ func (r *Recorder) record(e Entry) bool {
 
 // send writes the entries of a group until none is left.
 func (r *Recorder) send(group uint16, q *queue) {
+	pause := time.NewTimer(untilTurn(group, time.Now()))
+	defer pause.Stop()
 	for {
-		retry.Sleep(r.ctx, gather)
+		select {
+		case <-pause.C:
+		case <-r.closing:
+		}
 		p, more := r.next(q)
 		if !more {
 			return
+		}
+		if len(p.Entries) >= parcelEntries { // more may be waiting
+			pause.Reset(0)
+		} else {
+			pause.Reset(untilTurn(group, time.Now()))
 		}
 		if !r.deliver(group, p) {
 			return // the node stops
@@ -148,6 +162,13 @@ func (r *Recorder) send(group uint16, q *queue) {
 		r.pending.Add(-int64(len(p.Entries)))
 		r.written.Add(int64(len(p.Entries)))
 	}
+}
+
+// untilTurn returns how long it is until the next moment at which parcels are sent to a group. All nodes
+// use the same moments, so that the group's leader can append their parcels together; see [Batcher].
+func untilTurn(group uint16, now time.Time) time.Duration {
+	offset := gather / sendTurns * time.Duration(group%sendTurns)
+	return now.Add(-offset).Truncate(gather).Add(offset + gather).Sub(now)
 }
 
 // next takes the next entries of a queue. more is false if there are none; then the goroutine must
@@ -199,7 +220,10 @@ func (r *Recorder) Stop(ctx context.Context) {
 		return
 	}
 	r.mu.Lock()
-	r.closed = true
+	if !r.closed {
+		r.closed = true
+		close(r.closing)
+	}
 	r.mu.Unlock()
 	done := make(chan struct{})
 	go func() {

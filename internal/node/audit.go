@@ -105,7 +105,9 @@ func (core *Core) appendOwnAudit(ctx context.Context, group uint16, p audit.Parc
 			e.AccountName, e.User = a.DisplayName, cmp.Or(a.User, e.User)
 		}
 	}
-	return none, core.auditLog.Append(ctx, auditStore{state, g}, p)
+	return none, core.auditBatcher.Append(ctx, group, p, func(parcels []audit.Parcel) error {
+		return core.auditLog.Append(ctx, auditStore{state, g}, parcels...)
+	})
 }
 
 // pruneAudit removes old records from the logs of the groups that this node owns, until ctx ends.
