@@ -158,7 +158,7 @@ func (a *account) importTo(in *registry.Integration, m *importCredentials) error
 		events = append(events, a.events(model.EventHandedBack, &after)...)
 	}
 	if m.spread && !after.Observed && after.MayRefresh() && after.Renews() {
-		after.NextRefreshAt = sys.firstRefreshes.place(in.ID, after.NextRefreshAt, after.UpdatedAt)
+		after.NextRefreshAt = sys.firstRefreshes.place(&after, a.shard.id, after.NextRefreshAt, after.UpdatedAt)
 	}
 	if warning != "" {
 		line[0].Reason, line[0].Detail, line[0].RevealsOthers = cmp.Or(m.previousKind, model.ReasonTokenCap), strings.TrimPrefix(m.change+"; "+warning, "; "), true

@@ -81,7 +81,7 @@ func (a *account) adopt(refresh bool) error {
 	if refresh {
 		after.Observed, after.AdoptedAt, after.HandedBackAt = false, time.Time{}, time.Time{}
 		if at := a.nextRefresh(&after, now); !at.IsZero() {
-			after.NextRefreshAt = a.shard.sys.firstRefreshes.place(after.Integration, at, now)
+			after.NextRefreshAt = a.shard.sys.firstRefreshes.place(&after, a.shard.id, at, now)
 		}
 		lines = append(lines, a.lines(model.WhatAdopted, "", "grantd refreshes the account from now on")...)
 	}
