@@ -10,11 +10,13 @@ import (
 )
 
 const (
-	// slowHolder is how long a write may wait for a holder before the holder loses its lease, and
-	// slowHolderPause how long it then gets no new one. So a node with a slow disk or network does not
-	// set the pace of the shard's writes.
-	slowHolder      = 100 * time.Millisecond
-	slowHolderPause = 5 * time.Second
+	// slowHolder is how long a write may wait for a holder before the holder loses its lease, so that a
+	// node with a slow disk or network does not set the pace of the shard's writes.
+	slowHolder = 100 * time.Millisecond
+	// The holder then gets no new lease for minSlowPause, which doubles up to maxSlowPause while it stays
+	// slow. The first pause is short because a busy node is often slow only once, and gets busier
+	// if it has to forward its reads.
+	minSlowPause, maxSlowPause = 500 * time.Millisecond, 5 * time.Second
 )
 
 // withClockMargin returns how long a node must wait to be sure that d has passed on another node, whose
@@ -41,9 +43,21 @@ type follower struct {
 	// the lease is still the one that answers raft's messages under the node's name.
 	until     time.Time
 	isCurrent func() bool
-	awaited   bool      // entries wait for it
-	slowUntil time.Time // it gets no lease before
-	barredIn  uint64    // the term in which it is being removed, and gets no lease
+	awaited   bool          // entries wait for it
+	slowUntil time.Time     // it gets no lease before
+	slowPause time.Duration // the length of the pause that ends then
+	barredIn  uint64        // the term in which it is being removed, and gets no lease
+}
+
+// pause refuses the follower leases for a while, because it has kept a write waiting.
+func (f *follower) pause(now time.Time) {
+	switch since := now.Sub(f.slowUntil); {
+	case since >= maxSlowPause:
+		f.slowPause = minSlowPause
+	case since >= 0: // otherwise the same write still waits
+		f.slowPause = min(2*f.slowPause, maxSlowPause)
+	}
+	f.slowUntil = now.Add(f.slowPause)
 }
 
 // follower returns what is known of a node. The caller holds r.mu.
@@ -145,7 +159,7 @@ func (r *readGrants) tryRelease(index uint64) (wait time.Duration) {
 	now := time.Now()
 	for _, f := range r.followers {
 		if f.awaited && now.Sub(r.waiting) >= slowHolder {
-			f.slowUntil = now.Add(slowHolderPause)
+			f.pause(now)
 		}
 		left := f.until.Sub(now)
 		f.awaited = left > 0 && (f.stored < index || !f.isCurrent())

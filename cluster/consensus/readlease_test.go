@@ -136,6 +136,26 @@ func TestHolderThatRenewsWithoutStoringLosesItsLease(t *testing.T) {
 	})
 }
 
+// TestPauseOfASlowHolderGrowsWhileItStaysSlow keeps a write waiting at several times after the last pause.
+func TestPauseOfASlowHolderGrowsWhileItStaysSlow(t *testing.T) {
+	f := follower{slowUntil: time.Now().Add(-time.Hour)}
+	for i, c := range []struct{ after, want time.Duration }{
+		{time.Hour, minSlowPause},
+		{-100 * time.Millisecond, minSlowPause}, // the same write
+		{0, time.Second},
+		{time.Second, 2 * time.Second},
+		{time.Second, 4 * time.Second},
+		{time.Second, maxSlowPause},
+		{time.Second, maxSlowPause},
+		{maxSlowPause, minSlowPause},
+	} {
+		now := f.slowUntil.Add(c.after)
+		if f.pause(now); f.slowUntil.Sub(now) != c.want {
+			t.Errorf("pause %d lasts %v, want %v", i, f.slowUntil.Sub(now), c.want)
+		}
+	}
+}
+
 // TestAnswersOfACloneDoNotCountForTheHolder: another process has taken the holder's name.
 func TestAnswersOfACloneDoNotCountForTheHolder(t *testing.T) {
 	withLeaseRig(t, func(t *testing.T, r *leaseRig) {
