@@ -17,7 +17,7 @@ const (
 	FirstRelease  Level = 1 // commit 162c99b
 	SecondRelease Level = 2 // commit de240db
 	ThirdRelease  Level = 3 // commit 3514e79
-	FourthRelease Level = 4
+	FourthRelease Level = 4 // commit da631096
 )
 
 // table lists the stored forms that some version cannot read. To add one, add a row whose level

@@ -26,6 +26,7 @@ var (
 	firstRelease  = release{feature.FirstRelease, "162c99b655915842559aeaec1f723ffa5ae47965 tests: one check for one thing"}
 	secondRelease = release{feature.SecondRelease, withGreetings}
 	thirdRelease  = release{feature.ThirdRelease, "3514e79987a3917393fb59621c2c4ff1b6f16fa2 tests: try more forms that lack a field, and start a group with trio"}
+	fourthRelease = release{feature.FourthRelease, "da6310966a36fcdd926b24b1d0c834f9cdabd34a docs: compare one node, three nodes and Redis by the medians of three runs"}
 )
 
 // program builds the release. All releases have the program under the name that it had in the first.
@@ -38,7 +39,7 @@ func TestEveryRecordSurvivesMixedVersions(t *testing.T) {
 	t.Parallel()
 	releases := []release{secondRelease}
 	if long() {
-		releases = []release{firstRelease, secondRelease, thirdRelease}
+		releases = []release{firstRelease, secondRelease, thirdRelease, fourthRelease}
 	}
 	for _, r := range releases {
 		t.Run(r.version[:7], func(t *testing.T) {
@@ -51,7 +52,9 @@ func TestEveryRecordSurvivesMixedVersions(t *testing.T) {
 
 			m.upgrade(n2)
 			m.readAll(r.level)
-			m.checkNoLeasedReads(n1, n2)
+			if r.level < feature.FourthRelease {
+				m.checkNoLeasedReads(n1, n2)
+			}
 			m.takeDown(n3)
 			m.writeAll("down", r.level, "node n3 is away")
 

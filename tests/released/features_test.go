@@ -14,8 +14,8 @@ import (
 
 // The newest release, and its level.
 const (
-	newest      = "3514e79"
-	newestLevel = feature.ThirdRelease
+	newest      = "da631096"
+	newestLevel = feature.FourthRelease
 )
 
 // schemas are the parts of an OpenAPI document that list what can be stored.
