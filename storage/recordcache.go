@@ -10,7 +10,7 @@ import (
 
 // Bounds of the record cache of a store.
 const (
-	recordSlots      = 1 << 15
+	recordSlots    = 1 << 15
 	maxCachedBytes = 32 << 20
 )
 
