@@ -117,9 +117,13 @@ func TestPortsStandStrangers(t *testing.T) {
 // held counts the open files and the goroutines of a process.
 type held struct{ files, goroutines int }
 
-var counts = regexp.MustCompile(`(?m)^(go_goroutines|process_open_fds) (\d+)$`)
-
 func (n *node) held(t *testing.T) held {
+	t.Helper()
+	return held{n.metric(t, "process_open_fds"), n.metric(t, "go_goroutines")}
+}
+
+// metric returns the value of a series, which is written with its labels.
+func (n *node) metric(t *testing.T, series string) int {
 	t.Helper()
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "http://"+n.http()+"/metrics", nil)
 	must(t, err)
@@ -129,15 +133,13 @@ func (n *node) held(t *testing.T) held {
 	defer res.Body.Close()
 	text, err := io.ReadAll(res.Body)
 	must(t, err)
-	found := map[string]int{}
-	for _, m := range counts.FindAllStringSubmatch(string(text), -1) {
-		found[m[1]], err = strconv.Atoi(m[2])
-		must(t, err)
+	found := regexp.MustCompile(`(?m)^` + regexp.QuoteMeta(series) + ` (\d+)$`).FindSubmatch(text)
+	if found == nil {
+		t.Fatalf("%s: /metrics lacks %s", n.name, series)
 	}
-	if len(found) != 2 {
-		t.Fatalf("%s: /metrics has only %v", n.name, found)
-	}
-	return held{found["process_open_fds"], found["go_goroutines"]}
+	value, err := strconv.Atoi(string(found[1]))
+	must(t, err)
+	return value
 }
 
 // attack is a client that can reach the ports. Its connections stay open until end.

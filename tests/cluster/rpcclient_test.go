@@ -1,0 +1,54 @@
+package cluster
+
+import (
+	"fmt"
+	"path/filepath"
+	"testing"
+
+	"github.com/grantd/grantd/client"
+)
+
+// TestRPCClientAsksTheLeaders takes tokens with the Go client's actor RPC, until the nodes' metrics show a
+// round in which only leaders were asked. It does so again after a node has stopped.
+func TestRPCClientAsksTheLeaders(t *testing.T) {
+	t.Parallel()
+	c := up(t, "n1", "n2", "n3")
+	c.register()
+	accounts := c.connect("acme", 4*shards)
+	c.makeCerts(c.certs, "client", "billing")
+	options := client.RPCOptions{
+		CA: filepath.Join(c.certs, "ca.pem"), Cert: filepath.Join(c.certs, "client-billing.pem"), Key: filepath.Join(c.certs, "client-billing-key.pem"),
+	}
+	for _, n := range c.nodes {
+		options.Nodes = append(options.Nodes, n.rpc())
+	}
+	service, err := client.NewRPC(c.admin, options)
+	must(t, err)
+	defer service.Close()
+
+	readsAtLeaders := func() (sum int) {
+		for _, n := range c.running() {
+			sum += n.metric(t, `grantd_token_reads_total{path="leader"}`)
+		}
+		return sum
+	}
+	round := func() error {
+		before := readsAtLeaders()
+		for _, a := range accounts {
+			token, err := service.Token(t.Context(), a.name, 0)
+			if err != nil {
+				return err
+			}
+			if c.grantOf(token) != a.grant {
+				t.Fatalf("%s got the token of another grant", a.name)
+			}
+		}
+		if direct := readsAtLeaders() - before; direct != len(accounts) {
+			return fmt.Errorf("%d of %d requests went to the leader", direct, len(accounts))
+		}
+		return nil
+	}
+	c.eventually("the client asks the leaders", round)
+	c.nodes[0].stop()
+	c.eventually("the client asks the new leaders", round)
+}
