@@ -15,7 +15,7 @@ const (
 )
 
 // recordCache has decoded records of the accounts that were read lately, of all groups. Finding a record in
-// Pebble and decoding it takes five times as long as the rest of a request for a valid token.
+// Pebble and decoding it takes several times as long as unsealing its token.
 //
 // Each account has one slot, which it shares with others. Readers take no lock. Instead, a slot's version is
 // raised after each write of one of its accounts, and a record counts only while the slot has the version that
