@@ -8,7 +8,7 @@ import (
 )
 
 // passing are fields whose values change with time, or that only the server understands.
-var passing = []string{"next_refresh_at", "next_cursor", "next", "old_secrets_until", "use"}
+var passing = []string{"next_refresh_at", "next_cursor", "next", "old_secrets_until", "use", "last_used_at"}
 
 // refreshed are fields that a refresh changes.
 var refreshed = []string{"generation", "expires_at", "last_refresh_at", "updated_at", "failures"}
