@@ -456,3 +456,30 @@ func TestLossIsReportedUntilItIsSettled(t *testing.T) {
 		t.Error("the damaged log was not kept")
 	}
 }
+
+// TestLinesOfARemovedAccountDoNotMakeItsSuccessorOutdated loses the table with an account's removal, so that
+// its history is back beside a newer account of the same name.
+func TestLinesOfARemovedAccountDoNotMakeItsSuccessorOutdated(t *testing.T) {
+	disk := storagetest.NewDisk()
+	db, err := Open("data", Options{FS: disk.FS()})
+	must(t, err)
+	g, r := db.Group(0), ref(0)
+	a := account(r, t0)
+	a.Generation, a.RefreshToken = 1, token(r, 1)
+	first := change(t, g, 1, model.Change{Ref: r, After: a, Lines: lines(3)})
+	must(t, db.pdb.Flush())
+	removal, err := Encode(model.Change{Ref: r, Before: &first, Expect: 1, Remove: true})
+	must(t, err)
+	applyBytes(t, g, 2, removal)
+	must(t, db.pdb.Flush())
+	levels, err := db.pdb.SSTables()
+	must(t, err)
+	withRemoval := pebblefile.KindTable.Name(uint64(levels[0][len(levels[0])-1].FileNum))
+	change(t, g, 3, model.Change{Ref: r, After: a, Lines: lines(1)})
+	must(t, db.pdb.Flush())
+	s := &usedStore{files: filesOf(t, disk.Crash(100, 1).FS()), accounts: map[uint16]map[model.Ref]uint64{0: {r: 1}}, states: map[uint16]map[string]string{0: dump(t, g)}}
+	must(t, db.Close())
+	if lost := s.checkSalvage(t, s.files.with(withRemoval, nil)); lost != 0 {
+		t.Errorf("%d accounts are lost", lost)
+	}
+}

@@ -205,12 +205,13 @@ func (s *salvager) repairAccounts(g *Group, counted tally) error {
 	var last struct { // the lines of an account follow each other
 		ref  model.Ref
 		next uint64
+		rev  uint64
 		err  error
 	}
 	lookUp := func(ref model.Ref) (exists bool, err error) {
 		if ref != last.ref {
-			a, _, err := g.Account(ref)
-			last.ref, last.next, last.err = ref, a.HistoryNext, err
+			a, rev, err := g.Account(ref)
+			last.ref, last.next, last.rev, last.err = ref, a.HistoryNext, rev, err
 		}
 		if errors.Is(last.err, ErrNotFound) {
 			missing[ref] = true
@@ -218,7 +219,7 @@ func (s *salvager) repairAccounts(g *Group, counted tally) error {
 		}
 		return true, last.err
 	}
-	err := g.Scan([]byte{tagHistory}, []byte{tagHistory + 1}, func(key, _ []byte, _ uint64) (bool, error) {
+	err := g.Scan([]byte{tagHistory}, []byte{tagHistory + 1}, func(key, _ []byte, rev uint64) (bool, error) {
 		number := len(key) - 8
 		if number < 2 || key[number-1] != separator {
 			return true, nil // text
@@ -231,7 +232,7 @@ func (s *salvager) repairAccounts(g *Group, counted tally) error {
 		if err != nil || exists && binary.BigEndian.Uint64(key[number:]) < last.next {
 			return true, err
 		}
-		if exists {
+		if exists && rev > last.rev { // an older line is of a removed account with the same name
 			outdated[ref] = true
 		}
 		return true, g.unset(key)
