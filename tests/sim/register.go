@@ -3,7 +3,6 @@ package sim
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"time"
@@ -54,7 +53,8 @@ func (c *caseReport) linearizable() {
 	}
 }
 
-// checkTime limits the check of one account. It is measured by the clock outside of bubbles.
+// checkTime limits the check of one account. It has no effect inside a bubble, whose clock stands still
+// during the check.
 const checkTime = time.Minute
 
 // event is an operation as the model sees it.
@@ -62,6 +62,9 @@ type event struct {
 	op   *Op // nil for an answer
 	told Told
 }
+
+// isUnknown reports whether the event is an operation whose outcome is unknown.
+func (e event) isUnknown() bool { return e.op != nil && !e.op.Acked }
 
 // String describes the event for the report of a failure.
 func (e event) String() string {
@@ -100,7 +103,7 @@ func (c *caseReport) operationsOf() (history []porcupine.Operation) {
 		case op.Void:
 			continue
 		case !op.Acked:
-			end = math.MaxInt64
+			end = op.Began // from then on it may take place; see register
 		}
 		history = append(history, porcupine.Operation{Input: event{op: op}, Call: op.Began, Return: end})
 	}
@@ -163,12 +166,14 @@ func essential(answers []porcupine.Operation) (kept []porcupine.Operation) {
 // operations.
 func (c *caseReport) smallest(history []porcupine.Operation) string {
 	slices.SortFunc(history, func(a, b porcupine.Operation) int { return cmp.Compare(a.Return, b.Return) })
-	pending := slices.DeleteFunc(slices.Clone(history), func(o porcupine.Operation) bool { return o.Return != math.MaxInt64 })
+	isUnknown := func(o porcupine.Operation) bool { return o.Input.(event).isUnknown() }
+	pending := slices.DeleteFunc(slices.Clone(history), func(o porcupine.Operation) bool { return !isUnknown(o) })
+	history = slices.DeleteFunc(history, isUnknown)
 	model := register(c.Kind.Refreshes())
 	legal := func(n int) bool {
 		return porcupine.CheckOperationsTimeout(model, append(slices.Clone(history[:n]), pending...), checkTime) == porcupine.Ok
 	}
-	n := len(history) - len(pending)
+	n := len(history)
 	for step := n / 2; n > 0 && step >= 0; step /= 2 {
 		for n-step > 0 && step > 0 && !legal(n-step) {
 			n -= step
@@ -191,40 +196,71 @@ type held struct {
 	token      string // empty if not known
 }
 
-// register returns the model. refreshes says whether the account gets new generations by
-// itself.
-func register(refreshes bool) porcupine.Model {
-	m := porcupine.NondeterministicModel{
-		Init: func() []any { return []any{held{}} },
-		Step: func(state, input, _ any) (next []any) {
-			h, e := state.(held), input.(event)
-			if e.op == nil {
-				if after, ok := h.tells(e.told, refreshes); ok {
-					return []any{after}
-				}
-				return nil
-			}
-			after, ok := h.does(*e.op)
-			if ok {
-				next = append(next, after)
-			}
-			if !e.op.Acked {
-				next = append(next, h) // or the operation is not done
-			}
-			return next
-		},
-	}
-	return m.ToModel()
+// possible is what the register holds, with the numbers of operations that have an unknown outcome and may
+// still take place.
+type possible struct {
+	held
+	imports, disconnects int
 }
 
-// does returns the register after an operation, and whether the operation is possible.
+// register returns the model. refreshes says whether the account gets new generations by
+// itself.
+//
+// An operation with an unknown outcome takes place only when an event cannot be explained without it, and
+// right before that event. That loses no legal history, because the operation can always take place later.
+// If porcupine had to try every place for each of them, a dozen would make it run out of memory.
+func register(refreshes bool) porcupine.Model {
+	return porcupine.Model{
+		Init: func() any { return possible{} },
+		Step: func(state, input, _ any) (bool, any) {
+			p, e := state.(possible), input.(event)
+			if e.isUnknown() {
+				return true, p.allow(e.op.Kind)
+			}
+			for _, before := range p.explanations() {
+				var ok bool
+				if e.op == nil {
+					before.held, ok = before.tells(e.told, refreshes)
+				} else {
+					before.held, ok = before.does(*e.op)
+				}
+				if ok {
+					return true, before
+				}
+			}
+			return false, p
+		},
+	}
+}
+
+// allow adds an operation with an unknown outcome.
+func (p possible) allow(kind OpKind) possible {
+	if kind == OpDisconnect {
+		p.disconnects++
+	} else {
+		p.imports++
+	}
+	return p
+}
+
+// explanations returns the register as it is, and after operations with an unknown outcome, the fewest first.
+func (p possible) explanations() []possible {
+	all := []possible{p}
+	if p.imports > 0 {
+		all = append(all, possible{held{state: model.StateActive, generation: p.generation + 1}, p.imports - 1, p.disconnects})
+	}
+	for _, q := range all {
+		if q.disconnects > 0 && q.state != "" {
+			all = append(all, possible{held{state: model.StateDisconnected, generation: q.generation}, q.imports, q.disconnects - 1})
+		}
+	}
+	return all
+}
+
+// does returns the register after an acknowledged operation, and whether the operation is possible.
 func (h held) does(op Op) (held, bool) {
-	newest := max(h.generation, op.Generation)
-	switch {
-	case op.Kind == OpDisconnect:
-		return held{state: model.StateDisconnected, generation: newest}, h.state != "" && (!op.Acked || op.Generation >= h.generation)
-	case !op.Acked:
-		return held{state: model.StateActive, generation: h.generation + 1}, true
+	if op.Kind == OpDisconnect {
+		return held{state: model.StateDisconnected, generation: op.Generation}, h.state != "" && op.Generation >= h.generation
 	}
 	return held{model.StateActive, op.Generation, op.Secret}, op.Generation > h.generation
 }
