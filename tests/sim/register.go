@@ -61,6 +61,7 @@ const checkTime = time.Minute
 type event struct {
 	op   *Op // nil for an answer
 	told Told
+	turn int // of an answer that the account is disconnected, from 1; see inTurns
 }
 
 // isUnknown reports whether the event is an operation whose outcome is unknown.
@@ -113,7 +114,25 @@ func (c *caseReport) operationsOf() (history []porcupine.Operation) {
 			answers = append(answers, porcupine.Operation{Input: event{told: t}, Call: earlier(t.From, t.Began), Return: t.Ended})
 		}
 	}
-	return append(history, essential(answers)...)
+	return append(history, inTurns(essential(answers))...)
+}
+
+// inTurns numbers the answers that the account is disconnected, and the model takes them only in that order.
+// They are all alike, and essential has left none within the time of another, so any legal order of them can
+// be exchanged for this one. Dozens can overlap, and porcupine would otherwise try all their subsets.
+func inTurns(answers []porcupine.Operation) []porcupine.Operation {
+	slices.SortFunc(answers, func(a, b porcupine.Operation) int {
+		return cmp.Or(cmp.Compare(a.Call, b.Call), cmp.Compare(a.Return, b.Return))
+	})
+	turn := 0
+	for i, o := range answers {
+		if e := o.Input.(event); e.told.Gone {
+			turn++
+			e.turn = turn
+			answers[i].Input = e
+		}
+	}
+	return answers
 }
 
 // essential leaves out answers that others imply. Without this, the check takes very long. A
@@ -132,7 +151,7 @@ func essential(answers []porcupine.Operation) (kept []porcupine.Operation) {
 		if t.Dead || t.Gone || t.Absent {
 			implied := slices.ContainsFunc(answers, func(p porcupine.Operation) bool {
 				u := p.Input.(event).told
-				same := t.Dead == u.Dead && t.Gone == u.Gone && t.Absent == u.Absent && (t.Generation == u.Generation || t.Generation == 0)
+				same := t.Dead == u.Dead && t.Gone == u.Gone && t.Absent == u.Absent && (t.Gone || t.Generation == u.Generation || t.Generation == 0)
 				return same && o.Call <= p.Call && p.Return <= o.Return && (o.Call != p.Call || o.Return != p.Return)
 			})
 			if !implied {
@@ -201,6 +220,7 @@ type held struct {
 type possible struct {
 	held
 	imports, disconnects int
+	turn                 int // the last one that was taken
 }
 
 // register returns the model. refreshes says whether the account gets new generations by
@@ -208,7 +228,7 @@ type possible struct {
 //
 // An operation with an unknown outcome takes place only when an event cannot be explained without it, and
 // right before that event. That loses no legal history, because the operation can always take place later.
-// If porcupine had to try every place for each of them, a dozen would make it run out of memory.
+// If porcupine had to try every place for each of them, its search would grow exponentially.
 func register(refreshes bool) porcupine.Model {
 	return porcupine.Model{
 		Init: func() any { return possible{} },
@@ -216,6 +236,11 @@ func register(refreshes bool) porcupine.Model {
 			p, e := state.(possible), input.(event)
 			if e.isUnknown() {
 				return true, p.allow(e.op.Kind)
+			}
+			if e.turn != 0 {
+				if p.turn++; p.turn != e.turn {
+					return false, state
+				}
 			}
 			for _, before := range p.explanations() {
 				var ok bool
@@ -247,11 +272,11 @@ func (p possible) allow(kind OpKind) possible {
 func (p possible) explanations() []possible {
 	all := []possible{p}
 	if p.imports > 0 {
-		all = append(all, possible{held{state: model.StateActive, generation: p.generation + 1}, p.imports - 1, p.disconnects})
+		all = append(all, possible{held{state: model.StateActive, generation: p.generation + 1}, p.imports - 1, p.disconnects, p.turn})
 	}
 	for _, q := range all {
 		if q.disconnects > 0 && q.state != "" {
-			all = append(all, possible{held{state: model.StateDisconnected, generation: q.generation}, q.imports, q.disconnects - 1})
+			all = append(all, possible{held{state: model.StateDisconnected, generation: q.generation}, q.imports, q.disconnects - 1, q.turn})
 		}
 	}
 	return all

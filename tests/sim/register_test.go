@@ -30,3 +30,22 @@ func TestUnknownOutcomesExplainOneChangeEach(t *testing.T) {
 		}
 	}
 }
+
+// TestOverlappingAnswersAreDecided has porcupine exhaust its search, because the last answer is illegal.
+func TestOverlappingAnswersAreDecided(t *testing.T) {
+	const overlapping = 60
+	history := []porcupine.Operation{
+		{Input: event{op: &Op{Kind: OpImport, Acked: true, Generation: 1}}, Call: 0, Return: 1},
+		{Input: event{op: &Op{Kind: OpDisconnect, Acked: true, Generation: 1}}, Call: 2, Return: 3},
+	}
+	for i := range int64(overlapping) {
+		history = append(history, porcupine.Operation{Input: event{told: Told{Gone: true}}, Call: 10 + i, Return: 100 + i})
+	}
+	if got := porcupine.CheckOperationsTimeout(register(true), inTurns(history), time.Minute); got != porcupine.Ok {
+		t.Errorf("the history is %s", got)
+	}
+	history = append(history, porcupine.Operation{Input: event{told: Told{Generation: 1}}, Call: 200, Return: 201})
+	if got := porcupine.CheckOperationsTimeout(register(true), inTurns(history), time.Minute); got != porcupine.Illegal {
+		t.Errorf("with a token after the disconnect, the history is %s", got)
+	}
+}
