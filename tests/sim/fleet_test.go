@@ -43,6 +43,6 @@ func TestClusterFoundsItselfAndRefreshes(t *testing.T) {
 		}
 		var out outcome
 		out.close(w)
-		out.complain(t, "nothing went wrong")
+		out.checked().complain(t, "nothing went wrong")
 	})
 }

@@ -115,6 +115,6 @@ func TestClusterSettlesWithThoseWhoAreThere(t *testing.T) {
 		}
 		var out outcome
 		out.close(w)
-		out.complain(t, "a node joins and leaves")
+		out.checked().complain(t, "a node joins and leaves")
 	})
 }

@@ -51,7 +51,7 @@ func enact(t *testing.T, m MachineOptions, scene func(ctx context.Context, s *st
 		}
 		out.close(w)
 	})
-	return out
+	return out.checked()
 }
 
 // owner returns the machine that owns the account.

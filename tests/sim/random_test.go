@@ -68,5 +68,5 @@ func simulate(t *testing.T, open func() (w *World, happen func(context.Context) 
 		}
 		out.close(w)
 	})
-	return out
+	return out.checked()
 }

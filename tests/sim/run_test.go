@@ -56,17 +56,25 @@ func work(t *testing.T, m MachineOptions) (out outcome) {
 		out.writes = o.writes
 		out.close(o.w)
 	})
-	return out
+	return out.checked()
 }
 
-// close ends the world and checks the evidence.
+// close ends the world and keeps its evidence.
 func (out *outcome) close(w *World) {
 	e, err := w.Close()
 	if err != nil {
 		out.problems = append(out.problems, err.Error())
 	}
-	out.problems = append(out.problems, e.Problems()...)
 	out.log, out.crashes, out.evidence = w.Log(), w.Machine.Crashes(), e
+}
+
+// checked adds the problems that the evidence shows. Call it after the bubble has ended, so that checkTime
+// can stop a search that would not end.
+func (out outcome) checked() outcome {
+	if out.evidence != nil {
+		out.problems = append(out.problems, out.evidence.Problems()...)
+	}
+	return out
 }
 
 // complain reports the problems of a run. For the first run with problems it adds the log.

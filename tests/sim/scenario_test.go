@@ -37,7 +37,7 @@ func act(t *testing.T, in Integration, m MachineOptions, scene func(ctx context.
 		}
 		out.close(o.w)
 	})
-	return out
+	return out.checked()
 }
 
 // history returns what happened to the office's plain account.
