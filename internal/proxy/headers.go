@@ -4,6 +4,8 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+
+	"github.com/grantd/grantd/internal/model"
 )
 
 // Headers between grantd and its callers.
@@ -12,7 +14,16 @@ const (
 	HeaderBaseURL = "Grantd-Base-Url"
 	// HeaderError holds the code of an error that is grantd's own and not the API's.
 	HeaderError = "Grantd-Error"
+	// HeaderReplica marks an answer whose credential came from a replica, and so may be outdated.
+	HeaderReplica = "Grantd-Replica"
 )
+
+// MarkReplica sets [HeaderReplica] if the token came from a replica.
+func MarkReplica(h http.Header, t model.Token) {
+	if t.Replica {
+		h.Set(HeaderReplica, "true")
+	}
+}
 
 // ownHeader reports whether a header is for grantd and not for the API.
 func ownHeader(name string) bool {
@@ -69,7 +80,7 @@ func cleanAnswer(h http.Header, secrets ...string) {
 			}
 		}
 	}
-	for _, name := range []string{HeaderError, "Set-Cookie", "Set-Cookie2", "Strict-Transport-Security", "Alt-Svc", "Clear-Site-Data", "Public-Key-Pins"} {
+	for _, name := range []string{HeaderError, HeaderReplica, "Set-Cookie", "Set-Cookie2", "Strict-Transport-Security", "Alt-Svc", "Clear-Site-Data", "Public-Key-Pins"} {
 		h.Del(name)
 	}
 }

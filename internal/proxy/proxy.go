@@ -314,6 +314,7 @@ func (p *Proxy) answered(res *http.Response) error {
 	f := forwardOf(res.Request.Context())
 	f.status = res.StatusCode
 	f.clean(res.Header, res.StatusCode)
+	MarkReplica(res.Header, f.token)
 	if res.StatusCode == http.StatusForbidden {
 		p.noteScopes(res.Request.Context(), f, res.Header)
 	}

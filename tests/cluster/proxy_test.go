@@ -2,6 +2,8 @@ package cluster
 
 import (
 	"bufio"
+	"encoding/hex"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -10,7 +12,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/wire"
 )
 
 // TestProxiedRequestsOutliveTheOwner kills the owner of an account while another node
@@ -74,4 +78,128 @@ func TestProxiedRequestsOutliveTheOwner(t *testing.T) {
 	}
 	c.eventually("proxied requests are traced", func() error { return traces.has("provider's API") })
 	traces.search(t, append(c.allSecrets(), ref.Tenant))
+}
+
+// TestFollowersProxyWithTheirOwnTokens waits until the metrics show that no follower has forwarded a proxied
+// request. Each change of the account must then show in the next request at every node.
+func TestFollowersProxyWithTheirOwnTokens(t *testing.T) {
+	t.Parallel()
+	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		// The proxy would redact the token itself.
+		w.Header().Set("Seen-Authorization", hex.EncodeToString([]byte(r.Header.Get("Authorization"))))
+	}))
+	t.Cleanup(api.Close)
+	c := newClusterOf(t, time.Hour)
+	start(c.add("n1", "n2", "n3")...)
+	c.settled()
+	c.registerWith(map[string]string{"api_base_url": api.URL})
+	account, writer := c.connect("acme", 1)[0].name, c.nodes[0].api()
+
+	proxy := func(n *node) (authorization string, err error) {
+		res, err := (&http.Client{Transport: n.api().Proxy(account)}).Get(api.URL)
+		if err != nil {
+			return "", err
+		}
+		if res.Header.Get("Grantd-Replica") != "" {
+			return "", errors.Join(errors.New("a replica has answered"), res.Body.Close())
+		}
+		seen, err := hex.DecodeString(res.Header.Get("Seen-Authorization"))
+		return string(seen), errors.Join(err, res.Body.Close())
+	}
+	followersAnswer := func() error {
+		const leased = `grantd_token_reads_total{path="lease"}`
+		followers := 0
+		for _, n := range c.nodes {
+			before := n.metric(t, leased)
+			if _, err := proxy(n); err != nil {
+				return err
+			}
+			followers += n.metric(t, leased) - before
+		}
+		if followers != len(c.nodes)-1 {
+			return fmt.Errorf("%d followers answered under a read lease", followers)
+		}
+		return nil
+	}
+	// A request may fail during an election, but none may reach the API with another token.
+	sendOnly := func(token string, done func(error) bool) func() error {
+		return func() error {
+			for _, n := range c.nodes {
+				authorization, err := proxy(n)
+				if err == nil && authorization != token {
+					t.Fatalf("%s has sent the old token to the API", n.name)
+				}
+				if !done(err) {
+					return fmt.Errorf("%s: %w", n.name, err)
+				}
+			}
+			return nil
+		}
+	}
+	succeeded := func(err error) bool { return err == nil }
+	disconnected := func(err error) bool { return client.CodeOf(err) == wire.CodeDisconnected }
+
+	c.eventually("the followers hold read leases", followersAnswer)
+	var refreshed wire.Token
+	must(t, despiteElections(func() (err error) {
+		if _, err = writer.Refresh(t.Context(), account, nil); err == nil {
+			refreshed, err = writer.Token(t.Context(), account, 0)
+		}
+		return err
+	}))
+	c.eventually("all nodes use the new token", sendOnly("Bearer "+refreshed.AccessToken.Reveal(), succeeded))
+
+	c.eventually("the followers hold read leases again", followersAnswer)
+	must(t, despiteElections(func() error {
+		_, err := writer.Disconnect(t.Context(), account)
+		return err
+	}))
+	c.eventually("all nodes refuse the account", sendOnly("", disconnected))
+}
+
+// TestTokensOfAReplicaAreMarkedOnEveryRoute leaves one node of three, which cannot know whether its token is
+// the newest. The API claims the mark for itself, which must count for nothing.
+func TestTokensOfAReplicaAreMarkedOnEveryRoute(t *testing.T) {
+	t.Parallel()
+	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Grantd-Replica", "claimed by the API")
+	}))
+	t.Cleanup(api.Close)
+	c := newClusterOf(t, time.Hour)
+	start(c.add("n1", "n2", "n3")...)
+	c.settled()
+	c.registerWith(map[string]string{"api_base_url": api.URL})
+	account, last := c.connect("acme", 1)[0].name, c.nodes[0]
+
+	marked := func(want ...string) func() error {
+		return func() error {
+			token, err := last.api().Token(t.Context(), account, 0)
+			if err != nil || token.Replica != (len(want) > 0) {
+				return fmt.Errorf("the token is marked: %v, %w", token.Replica, err)
+			}
+			for _, route := range []string{"/v1/authz/", "/v1/proxy/"} {
+				req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "http://"+last.http()+route+account, nil)
+				must(t, err)
+				req.Header.Set("Authorization", "Bearer "+c.admin.Reveal())
+				res, err := http.DefaultClient.Do(req)
+				must(t, err)
+				must(t, res.Body.Close())
+				if got := res.Header["Grantd-Replica"]; res.StatusCode != http.StatusOK || !slices.Equal(got, want) {
+					return fmt.Errorf("%s answers %d with the mark %q", route, res.StatusCode, got)
+				}
+			}
+			return nil
+		}
+	}
+	c.eventually("no answer is marked", marked())
+	c.eventually("the node has stored the account", func() error {
+		_, err := last.api().Token(t.Context(), account, 0)
+		if err == nil && last.metric(t, `grantd_token_reads_total{path="leader"}`)+last.metric(t, `grantd_token_reads_total{path="lease"}`) == 0 {
+			err = errors.New("it has only forwarded requests")
+		}
+		return err
+	})
+	c.nodes[1].kill()
+	c.nodes[2].kill()
+	c.eventually("all answers are marked", marked("true"))
 }

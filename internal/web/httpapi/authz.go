@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"strconv"
 
+	"github.com/grantd/grantd/internal/proxy"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -32,6 +33,7 @@ func (a *api) authorization(req *request) error {
 	h := req.Header()
 	h.Set(name, value)
 	h.Set(headerGeneration, strconv.FormatUint(t.Generation, 10))
+	proxy.MarkReplica(h, t)
 	h["Cache-Control"] = valueNoStore
 	req.WriteHeader(http.StatusOK)
 	return nil
