@@ -11,7 +11,7 @@
 //   - alone.go is what differs for a node without a cluster.
 //   - leadership.go reports the groups that this node begins or ceases to lead.
 //   - owner.go says which nodes lead and hold a shard, and ready.go whether this node
-//     should get requests.
+//     should get requests. presence.go notices that the process was paused.
 //   - kv.go is the registry's store, and catchup.go tells whether its copy here is
 //     current.
 //   - features.go puts writes behind the gate of package feature.

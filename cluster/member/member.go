@@ -69,6 +69,7 @@ type Member struct {
 	caughtUp atomic.Pointer[time.Time] // when the copy of the meta group was last current; nil: not yet
 	sound    atomic.Pointer[time.Time] // when the node last lacked nothing; nil: not yet
 	isolated atomic.Bool               // see Isolated
+	presence presence
 
 	closing    atomic.Bool
 	done       chan struct{}      // closed to end what runs in the background

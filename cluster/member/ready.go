@@ -85,9 +85,11 @@ func (m *Member) maintain() {
 	defer tick.Stop()
 	began := time.Now()
 	inCluster := began // when the node last belonged to the cluster
+	m.presence.note(began)
 	for {
 		select {
 		case <-tick.C:
+			m.presence.note(time.Now())
 			// A node that has just started learns the leaders in a moment.
 			if why := m.Ready(); why == nil || time.Since(began) > readyGrace {
 				m.noteReadiness(why)

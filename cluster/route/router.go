@@ -47,6 +47,9 @@ type Config struct {
 	// an election takes, as when it is cut off from the others. Requests then do not
 	// wait long for an owner. nil: never.
 	Isolated func() bool
+	// JustReturned reports whether this node has just started or resumed. If it knows no owner then, there
+	// probably is one, and its own replica may be far behind. nil: never.
+	JustReturned func() bool
 
 	// Reach is how long the owner may take before a replica is asked instead. Default 1
 	// s.
@@ -86,6 +89,9 @@ func New(c Config) *Router {
 	}
 	if c.Isolated == nil {
 		c.Isolated = func() bool { return false }
+	}
+	if c.JustReturned == nil {
+		c.JustReturned = func() bool { return false }
 	}
 	if c.IsClosing == nil {
 		c.IsClosing = func(string) bool { return false }
@@ -133,7 +139,8 @@ var errOlderOwner = &model.Unavailable{
 // Otherwise it returns the account's token from its owner. If no owner is known, or if it does
 // not answer within Config.Reach, Token asks the replicas, this node's own first. A
 // replica's token must live for at least minTTL, and is marked. If no replica has one,
-// Token waits for the owner.
+// Token waits for the owner. A node that has just returned looks for the owner for all of
+// Config.Reach before it asks a replica.
 func (r *Router) Token(ctx context.Context, ref model.Ref, minTTL time.Duration) (model.Token, error) {
 	if r.cfg.IsClosing(ref.Tenant) {
 		return model.Token{}, model.ErrClosing
@@ -155,7 +162,7 @@ func (r *Router) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 	ctx, cancel := r.bounded(ctx)
 	defer cancel()
 	q := &request[model.Token]{
-		shard: shard, idempotent: true, impatient: true,
+		shard: shard, idempotent: true, impatient: !r.cfg.JustReturned(),
 		do: func(ctx context.Context, node string) (model.Token, error) {
 			t, err := r.at(node).Token(ctx, ref, minTTL)
 			if errors.Is(err, model.ErrSealed) && r.cfg.IsOlder(node) {

@@ -206,3 +206,32 @@ func TestANodeThatIsBackFindsOwnersAtOnce(t *testing.T) {
 		c.Judge()
 	})
 }
+
+// TestANodeThatIsBackAsksTheLeadersFirst disconnects all accounts while a node is down. That node's replicas
+// still have their tokens, and it knows no leader at first.
+func TestANodeThatIsBackAsksTheLeadersFirst(t *testing.T) {
+	t.Parallel()
+	const accounts = 16
+	synctest.Test(t, func(t *testing.T) {
+		c := start(t, nodetest.Options{})
+		c.Fill(t.Context(), "n2", accounts)
+		time.Sleep(time.Second) // until all replicas have them
+		c.Kill("n1")
+		time.Sleep(5 * time.Second)
+		for i := range accounts {
+			if _, err := c.Core("n2").Accounts().Disconnect(within(t, time.Minute), nodetest.Ref(i), model.RevokeNever); err != nil {
+				t.Fatal(err)
+			}
+		}
+		c.Start("n1")
+		var callers sync.WaitGroup
+		for i := range accounts {
+			callers.Go(func() {
+				if tok, err := c.Core("n1").Accounts().Token(within(t, time.Minute), nodetest.Ref(i), 0); !errors.Is(err, model.ErrDisconnected) {
+					t.Errorf("account %d: %v, marked %v", i, err, tok.Replica)
+				}
+			})
+		}
+		callers.Wait()
+	})
+}

@@ -19,7 +19,7 @@ func (core *Core) newRouter(replicaAfter time.Duration) *route.Router {
 		Leader:       func(shard int) (string, uint64) { return m.Leader(uint16(shard)) },
 		Replicas:     func(shard int) []string { return m.Replicas(uint16(shard)) },
 		LocalReplica: func(shard int) bool { return m.Holds(uint16(shard)) },
-		Isolated:     m.Isolated, Reach: replicaAfter, IsClosing: core.Registry.IsClosing,
+		Isolated:     m.Isolated, JustReturned: m.JustReturned, Reach: replicaAfter, IsClosing: core.Registry.IsClosing,
 		CheckImport: core.checkImport, CheckAccount: m.Gate().Account, IsOlder: m.IsOlder,
 	})
 }
