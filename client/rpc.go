@@ -39,7 +39,7 @@ type RPCOptions struct {
 // close it.
 type RPC struct {
 	nodes   []*exchange.Client
-	first   atomic.Uint32 // the last node that answered
+	last    atomic.Int32 // the last node that answered; noNode: none has yet
 	leaders *shardLeaders
 	// sign adds the API key, which is only in the closure.
 	sign func(*rpcpb.Request)
@@ -55,6 +55,7 @@ func NewRPC(key wire.Secret, o RPCOptions) (*RPC, error) {
 	}
 	secret := []byte(key.Reveal())
 	r := &RPC{sign: func(q *rpcpb.Request) { q.ApiKey = secret }}
+	r.last.Store(noNode)
 	for _, addr := range o.Nodes {
 		r.nodes = append(r.nodes, exchange.NewClient(exchange.ClientConfig{Dial: func(ctx context.Context) (net.Conn, error) { return o.dial(ctx, addr) }}))
 	}
@@ -129,7 +130,10 @@ func nodeOf(s tls.ConnectionState, roots *x509.CertPool) error {
 func (r *RPC) do(ctx context.Context, ref *rpcpb.Ref, build func() *rpcpb.Request) (*rpcpb.Response, error) {
 	first, known := r.leaders.of(ref)
 	if !known {
-		first = int(r.first.Load())
+		first = int(r.last.Load())
+	}
+	if first == noNode {
+		first = r.leaders.firstToAnswer(ctx)
 	}
 	var err error
 	for i := range r.nodes {
@@ -139,7 +143,7 @@ func (r *RPC) do(ctx context.Context, ref *rpcpb.Ref, build func() *rpcpb.Reques
 		repeatable := q.GetRefresh() == nil || q.GetRefresh().Stale != nil
 		resp, failed := r.nodes[at].Do(ctx, q)
 		if failed == nil && resp.GetError() == nil {
-			r.first.Store(uint32(at))
+			r.last.Store(int32(at))
 			return resp, nil
 		}
 		again := resp.GetError().GetCode() == rpcpb.Code_CODE_UNAVAILABLE

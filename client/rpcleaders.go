@@ -24,15 +24,19 @@ type shardLeaders struct {
 	questions sync.WaitGroup
 
 	mu      sync.Mutex
-	leaders []int // by shard: an index into nodes, or noLeader
+	leaders []int // by shard: an index into nodes, or noNode
 	asked   time.Time
 	closed  bool
+
+	heard    chan struct{} // closed when quickest is final
+	quickest int           // the node that answered first; 0 if none did
+	failures int           // questions that got no answer
 }
 
-const noLeader = -1
+const noNode = -1
 
 func newShardLeaders(nodes []*exchange.Client, sign func(*rpcpb.Request)) *shardLeaders {
-	return &shardLeaders{nodes: nodes, sign: sign}
+	return &shardLeaders{nodes: nodes, sign: sign, heard: make(chan struct{})}
 }
 
 // of returns the index of the node that leads an account's shard, if that is known. It does not block.
@@ -52,7 +56,39 @@ func (s *shardLeaders) of(ref *rpcpb.Ref) (node int, known bool) {
 		return 0, false
 	}
 	node = s.leaders[ring.ShardOf(model.Ref{Tenant: ref.GetTenant(), ID: ref.GetId()}, len(s.leaders))]
-	return node, node != noLeader
+	return node, node != noNode
+}
+
+// firstToAnswer returns a node for requests whose leader is not known, after a call of [shardLeaders.of]. It
+// waits until a node has answered, or all have failed. A request to a node that hangs would wait for seconds.
+func (s *shardLeaders) firstToAnswer(ctx context.Context) int {
+	select {
+	case <-s.heard:
+		return s.quickest
+	case <-ctx.Done():
+		return 0
+	}
+}
+
+// noteOutcome counts the end of a question to a node, for firstToAnswer.
+func (s *shardLeaders) noteOutcome(node int, err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err == nil {
+		s.settle(node)
+	} else if s.failures++; s.failures >= len(s.nodes) {
+		s.settle(0)
+	}
+}
+
+// settle decides what firstToAnswer returns, unless that is decided. The caller holds s.mu.
+func (s *shardLeaders) settle(node int) {
+	select {
+	case <-s.heard:
+	default:
+		s.quickest = node
+		close(s.heard)
+	}
 }
 
 // ask finds out which shards a node leads. A node that does not answer, or that runs a version without
@@ -63,11 +99,8 @@ func (s *shardLeaders) ask(node int) {
 	q := &rpcpb.Request{Kind: &rpcpb.Request_LedShards{LedShards: &rpcpb.LedShardsRequest{}}}
 	s.sign(q)
 	resp, err := s.nodes[node].Do(ctx, q)
-	if err != nil {
-		s.forget(node)
-		return
-	}
 	s.set(node, resp.GetLedShards())
+	s.noteOutcome(node, err)
 }
 
 // forget makes a node count as leading no shard, until it is asked again.
@@ -83,7 +116,7 @@ func (s *shardLeaders) set(node int, told *rpcpb.LedShards) {
 	}
 	for shard, leader := range s.leaders {
 		if resized || leader == node {
-			s.leaders[shard] = noLeader
+			s.leaders[shard] = noNode
 		}
 	}
 	for _, shard := range told.GetLed() {
@@ -97,6 +130,7 @@ func (s *shardLeaders) set(node int, told *rpcpb.LedShards) {
 func (s *shardLeaders) close() {
 	s.mu.Lock()
 	s.closed = true
+	s.settle(0)
 	s.mu.Unlock()
 	s.questions.Wait()
 }

@@ -58,3 +58,25 @@ func TestRPCGoesToTheLeaderOfTheShard(t *testing.T) {
 	stopping.Store(true)
 	await("requests around a node that stops", func(_, node uint64) bool { return node != 0 })
 }
+
+// TestFirstRequestAvoidsANodeThatHangs has a first node that never says which shards it leads.
+func TestFirstRequestAvoidsANodeThatHangs(t *testing.T) {
+	c := newRPCCluster(t)
+	var asked atomic.Bool
+	hanging := c.node(c.nodePair(c.ca), func(ctx context.Context, q *rpcpb.Request) *rpcpb.Response {
+		if q.GetToken() != nil {
+			asked.Store(true)
+		} else {
+			<-t.Context().Done()
+		}
+		return answers(ctx, q)
+	})
+	r, err := NewRPC("the-key", c.options(hanging, c.node(c.nodePair(c.ca), answers)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer r.Close()
+	if _, err := r.Token(t.Context(), "acme/crm", 0); err != nil || asked.Load() {
+		t.Errorf("the node that hangs was asked: %v, %v", asked.Load(), err)
+	}
+}
