@@ -102,6 +102,9 @@ func (o *benchFlags) run(ctx context.Context, in *input) error {
 	if len(c.Strategies) == 0 || len(c.Scenarios) == 0 {
 		return usagef("there is nothing to measure without a strategy and a scenario")
 	}
+	if o.json != "" && filepath.Clean(o.json) == filepath.Clean(o.markdown) {
+		return usagef("--json and --markdown name the same file, %s; each needs its own", o.json)
+	}
 	if err = errors.Join(prepareFile(o.json), prepareFile(o.markdown)); err == nil && o.plots != "" { // now, and not after the measurement
 		err = prepareFile(filepath.Join(o.plots, "grants-lost.svg"))
 	}

@@ -22,6 +22,9 @@ func TestBenchChecksItsFilesBeforeItMeasures(t *testing.T) {
 			t.Errorf("%s: %+v", args, r)
 		}
 	}
+	if r := benchFailing("--json", "both", "--markdown", "./both"); r.code != 2 || !strings.Contains(r.stderr, "the same file") {
+		t.Errorf("one file for both: %+v", r)
+	}
 	writeFile(t, "old", "figures")
 	err := errors.Join(prepareFile("old"), prepareFile("empty/new"), os.Remove("empty"))
 	if text, _ := os.ReadFile("old"); err != nil || string(text) != "figures" {
