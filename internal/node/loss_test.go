@@ -47,6 +47,7 @@ func killAndDamage(t *testing.T, c *nodetest.Cluster, name string, before, n int
 
 func TestASingleNodeDoesNotBlameTheProviderForItsOwnLoss(t *testing.T) {
 	t.Parallel()
+	long(t)
 	const accounts = 24
 	for name, d := range map[string]struct {
 		before, n   int
@@ -118,6 +119,7 @@ func cutAfterAnswer(t *testing.T, fs vfs.FS, before int) (name string, content [
 // An answer in the journal is newer than the account's record, but later refreshes can be lost, too.
 func TestAJournalledAnswerDoesNotProveThatItsTokenIsCurrent(t *testing.T) {
 	t.Parallel()
+	long(t)
 	const accounts, rounds = 4, 12
 	for name, cut := range map[string]struct {
 		before  int
