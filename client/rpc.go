@@ -11,7 +11,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"google.golang.org/protobuf/types/known/timestamppb"
@@ -39,7 +38,6 @@ type RPCOptions struct {
 // close it.
 type RPC struct {
 	nodes   []*exchange.Client
-	last    atomic.Int32 // the last node that answered; noNode: none has yet
 	leaders *shardLeaders
 	// sign adds the API key, which is only in the closure.
 	sign func(*rpcpb.Request)
@@ -55,7 +53,6 @@ func NewRPC(key wire.Secret, o RPCOptions) (*RPC, error) {
 	}
 	secret := []byte(key.Reveal())
 	r := &RPC{sign: func(q *rpcpb.Request) { q.ApiKey = secret }}
-	r.last.Store(noNode)
 	for _, addr := range o.Nodes {
 		r.nodes = append(r.nodes, exchange.NewClient(exchange.ClientConfig{Dial: func(ctx context.Context) (net.Conn, error) { return o.dial(ctx, addr) }}))
 	}
@@ -128,13 +125,7 @@ func nodeOf(s tls.ConnectionState, roots *x509.CertPool) error {
 // do asks the leader of the account's shard, or else the last node that answered. It goes on
 // to the next node as long as the request was surely not begun, or can be repeated.
 func (r *RPC) do(ctx context.Context, ref *rpcpb.Ref, build func() *rpcpb.Request) (*rpcpb.Response, error) {
-	first, known := r.leaders.of(ref)
-	if !known {
-		first = int(r.last.Load())
-	}
-	if first == noNode {
-		first = r.leaders.firstToAnswer(ctx)
-	}
+	first := r.leaders.choose(ctx, ref)
 	var err error
 	for i := range r.nodes {
 		at := (first + i) % len(r.nodes)
@@ -143,7 +134,7 @@ func (r *RPC) do(ctx context.Context, ref *rpcpb.Ref, build func() *rpcpb.Reques
 		repeatable := q.GetRefresh() == nil || q.GetRefresh().Stale != nil
 		resp, failed := r.nodes[at].Do(ctx, q)
 		if failed == nil && resp.GetError() == nil {
-			r.last.Store(int32(at))
+			r.leaders.answered(at)
 			return resp, nil
 		}
 		again := resp.GetError().GetCode() == rpcpb.Code_CODE_UNAVAILABLE

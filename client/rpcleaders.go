@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/grantd/grantd/cluster/ring"
@@ -23,17 +24,18 @@ type shardLeaders struct {
 	sign      func(*rpcpb.Request)
 	questions sync.WaitGroup
 
+	last     atomic.Int32  // the last node that answered
+	failures atomic.Int64  // questions that got no answer
+	heard    chan struct{} // closed by endWait
+	hearing  sync.Once
+
 	mu      sync.Mutex
-	leaders []int // by shard: an index into nodes, or noNode
+	leaders []int // by shard: an index into nodes, or noLeader
 	asked   time.Time
 	closed  bool
-
-	heard    chan struct{} // closed when quickest is final
-	quickest int           // the node that answered first; 0 if none did
-	failures int           // questions that got no answer
 }
 
-const noNode = -1
+const noLeader = -1
 
 func newShardLeaders(nodes []*exchange.Client, sign func(*rpcpb.Request)) *shardLeaders {
 	return &shardLeaders{nodes: nodes, sign: sign, heard: make(chan struct{})}
@@ -56,39 +58,32 @@ func (s *shardLeaders) of(ref *rpcpb.Ref) (node int, known bool) {
 		return 0, false
 	}
 	node = s.leaders[ring.ShardOf(model.Ref{Tenant: ref.GetTenant(), ID: ref.GetId()}, len(s.leaders))]
-	return node, node != noNode
+	return node, node != noLeader
 }
 
-// firstToAnswer returns a node for requests whose leader is not known, after a call of [shardLeaders.of]. It
-// waits until a node has answered, or all have failed. A request to a node that hangs would wait for seconds.
-func (s *shardLeaders) firstToAnswer(ctx context.Context) int {
+// choose returns the leader of an account's shard if that is known, and otherwise the last node that
+// answered. At first it waits until a node has answered or all have failed, because a request to a node
+// that hangs would wait for seconds.
+func (s *shardLeaders) choose(ctx context.Context, ref *rpcpb.Ref) int {
+	if node, known := s.of(ref); known {
+		return node
+	}
 	select {
 	case <-s.heard:
-		return s.quickest
 	case <-ctx.Done():
-		return 0
 	}
+	return int(s.last.Load())
 }
 
-// noteOutcome counts the end of a question to a node, for firstToAnswer.
-func (s *shardLeaders) noteOutcome(node int, err error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if err == nil {
-		s.settle(node)
-	} else if s.failures++; s.failures >= len(s.nodes) {
-		s.settle(0)
-	}
-}
+// answered notes that a node has answered a request of a caller.
+func (s *shardLeaders) answered(node int) { s.last.Store(int32(node)) }
 
-// settle decides what firstToAnswer returns, unless that is decided. The caller holds s.mu.
-func (s *shardLeaders) settle(node int) {
-	select {
-	case <-s.heard:
-	default:
-		s.quickest = node
+// endWait lets the first requests go to a node. Only the first call counts.
+func (s *shardLeaders) endWait(node int) {
+	s.hearing.Do(func() {
+		s.answered(node)
 		close(s.heard)
-	}
+	})
 }
 
 // ask finds out which shards a node leads. A node that does not answer, or that runs a version without
@@ -100,7 +95,11 @@ func (s *shardLeaders) ask(node int) {
 	s.sign(q)
 	resp, err := s.nodes[node].Do(ctx, q)
 	s.set(node, resp.GetLedShards())
-	s.noteOutcome(node, err)
+	if err == nil {
+		s.endWait(node)
+	} else if s.failures.Add(1) >= int64(len(s.nodes)) {
+		s.endWait(0)
+	}
 }
 
 // forget makes a node count as leading no shard, until it is asked again.
@@ -116,7 +115,7 @@ func (s *shardLeaders) set(node int, told *rpcpb.LedShards) {
 	}
 	for shard, leader := range s.leaders {
 		if resized || leader == node {
-			s.leaders[shard] = noNode
+			s.leaders[shard] = noLeader
 		}
 	}
 	for _, shard := range told.GetLed() {
@@ -130,7 +129,7 @@ func (s *shardLeaders) set(node int, told *rpcpb.LedShards) {
 func (s *shardLeaders) close() {
 	s.mu.Lock()
 	s.closed = true
-	s.settle(0)
 	s.mu.Unlock()
+	s.endWait(0)
 	s.questions.Wait()
 }
