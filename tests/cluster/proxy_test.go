@@ -80,19 +80,26 @@ func TestProxiedRequestsOutliveTheOwner(t *testing.T) {
 	traces.search(t, append(c.allSecrets(), ref.Tenant))
 }
 
-// TestFollowersProxyWithTheirOwnTokens waits until the metrics show that no follower has forwarded a proxied
-// request. Each change of the account must then show in the next request at every node.
-func TestFollowersProxyWithTheirOwnTokens(t *testing.T) {
-	t.Parallel()
-	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		// The proxy would redact the token itself.
-		w.Header().Set("Seen-Authorization", hex.EncodeToString([]byte(r.Header.Get("Authorization"))))
-	}))
+// upWithAPI starts three nodes whose integration has handler as its API, and tokens that outlast the test.
+func upWithAPI(t *testing.T, handler http.HandlerFunc) (*cluster, *httptest.Server) {
+	t.Helper()
+	api := httptest.NewServer(handler)
 	t.Cleanup(api.Close)
 	c := newClusterOf(t, time.Hour)
 	start(c.add("n1", "n2", "n3")...)
 	c.settled()
 	c.registerWith(map[string]string{"api_base_url": api.URL})
+	return c, api
+}
+
+// TestFollowersProxyWithTheirOwnTokens waits until the metrics show that no follower has forwarded a proxied
+// request. Each change of the account must then show in the next request at every node.
+func TestFollowersProxyWithTheirOwnTokens(t *testing.T) {
+	t.Parallel()
+	c, api := upWithAPI(t, func(w http.ResponseWriter, r *http.Request) {
+		// The proxy would redact the token itself.
+		w.Header().Set("Seen-Authorization", hex.EncodeToString([]byte(r.Header.Get("Authorization"))))
+	})
 	account, writer := c.connect("acme", 1)[0].name, c.nodes[0].api()
 
 	proxy := func(n *node) (authorization string, err error) {
@@ -161,14 +168,9 @@ func TestFollowersProxyWithTheirOwnTokens(t *testing.T) {
 // the newest. The API claims the mark for itself, which must count for nothing.
 func TestTokensOfAReplicaAreMarkedOnEveryRoute(t *testing.T) {
 	t.Parallel()
-	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+	c, _ := upWithAPI(t, func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Grantd-Replica", "claimed by the API")
-	}))
-	t.Cleanup(api.Close)
-	c := newClusterOf(t, time.Hour)
-	start(c.add("n1", "n2", "n3")...)
-	c.settled()
-	c.registerWith(map[string]string{"api_base_url": api.URL})
+	})
 	account, last := c.connect("acme", 1)[0].name, c.nodes[0]
 
 	marked := func(want ...string) func() error {

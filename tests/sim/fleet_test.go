@@ -12,6 +12,7 @@ import (
 
 // TestClusterFoundsItselfAndRefreshes simulates a cluster in which nothing goes wrong.
 func TestClusterFoundsItselfAndRefreshes(t *testing.T) {
+	var out outcome
 	synctest.Test(t, func(t *testing.T) {
 		began := time.Now()
 		w, err := NewCluster(strict.Options{AccessTTL: officeTTL}, FleetOptions{Size: 3}, MachineOptions{Shards: 2}, nil)
@@ -41,8 +42,7 @@ func TestClusterFoundsItselfAndRefreshes(t *testing.T) {
 		if err := w.Look(ctx); err != nil {
 			t.Error(err)
 		}
-		var out outcome
 		out.close(w)
-		out.checked().complain(t, "nothing went wrong")
 	})
+	out.checked().complain(t, "nothing went wrong")
 }

@@ -72,6 +72,7 @@ func TestClusterSurvivesADiskThatIsSlow(t *testing.T) {
 // placement.
 func TestClusterSettlesWithThoseWhoAreThere(t *testing.T) {
 	skipWithRace(t)
+	var out outcome
 	synctest.Test(t, func(t *testing.T) {
 		w, err := NewCluster(strict.Options{AccessTTL: officeTTL}, FleetOptions{Size: 3, Spare: 1}, MachineOptions{Shards: 4}, nil)
 		if err != nil {
@@ -113,8 +114,7 @@ func TestClusterSettlesWithThoseWhoAreThere(t *testing.T) {
 		if err := w.Look(t.Context()); err != nil {
 			t.Error(err)
 		}
-		var out outcome
 		out.close(w)
-		out.checked().complain(t, "a node joins and leaves")
 	})
+	out.checked().complain(t, "a node joins and leaves")
 }
