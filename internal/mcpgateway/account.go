@@ -16,7 +16,7 @@ import (
 // After an error nothing has been written.
 func (g *Gateway) ServeAccount(w http.ResponseWriter, r *http.Request, caller Caller, call proxy.Call, pass func() error) error {
 	x := g.newExchange(w, r, caller)
-	x.account = &address{ref: call.Ref, path: call.Path, query: proxy.WithoutKey(r.URL.RawQuery, r.Header), base: r.Header.Get(proxy.HeaderBaseURL)}
+	x.account = &address{direct: true, ref: call.Ref, path: call.Path, query: proxy.WithoutKey(r.URL.RawQuery, r.Header), base: r.Header.Get(proxy.HeaderBaseURL)}
 	var refused *rpcError
 	if r.Method == http.MethodPost {
 		body, complete, err := peekBody(r)

@@ -74,11 +74,15 @@ func (x *exchange) whenConnected(ctx context.Context, c *connection, fn func(con
 	return x.askToConnect(ctx, c, x.elicits() && !repeated)
 }
 
-// reread updates the account of a connection. If the account cannot be read, it stays as it is.
+// reread updates the account of a connection. An account that the key no longer reaches counts as
+// missing. If the account cannot be read, it stays as it is.
 func (x *exchange) reread(ctx context.Context, c *connection) {
 	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
 	defer cancel()
-	if now, err := x.connectionAt(ctx, c.address); err == nil && now.account != nil && integrationName(now.integration) == integrationName(c.integration) {
+	switch now, err := x.connectionAt(ctx, c.address); {
+	case errors.Is(err, model.ErrNotFound), err == nil && now.account == nil:
+		c.account = nil
+	case err == nil && integrationName(now.integration) == integrationName(c.integration):
 		c.account, c.integration = now.account, now.integration
 	}
 }
@@ -106,6 +110,21 @@ func (c *connection) problem() problem {
 	return p
 }
 
+// link returns a link that connects the account of a connection. The error is [ErrNoLink] if an account
+// of that name exists and the key does not reach it, because a consent would replace its credential.
+func (x *exchange) link(ctx context.Context, c *connection) (wire.Link, error) {
+	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
+	defer cancel()
+	switch account, err := x.g.Accounts.Account(ctx, c.ref); {
+	case errors.Is(err, model.ErrNotFound):
+	case err != nil:
+		return wire.Link{}, err
+	case !reaches(x.key, c.address, &account):
+		return wire.Link{}, ErrNoLink
+	}
+	return x.caller.Link(ctx, c.ref, c.integration.ID)
+}
+
 // askToConnect answers a call for a connection that does not work. Every client passes the text of a
 // result on to the model, so that is the form unless elicit is set.
 func (x *exchange) askToConnect(ctx context.Context, c *connection, elicit bool) (object, error) {
@@ -113,9 +132,7 @@ func (x *exchange) askToConnect(ctx context.Context, c *connection, elicit bool)
 	if p.Code == wire.CodeNeedsReauth {
 		state = "The connection to " + c.title() + " no longer works (" + string(p.Code) + ")."
 	}
-	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
-	defer cancel()
-	link, err := x.caller.Link(ctx, c.ref, c.integration.ID)
+	link, err := x.link(ctx, c)
 	switch {
 	case errors.Is(err, ErrNoLink) && c.account != nil && !x.key.MayChange(c.account):
 		return errorResult(state+" The account is shared, so the user must ask an administrator to connect it. Then repeat this call.", p), nil
@@ -147,9 +164,7 @@ func (x *exchange) askToConnect(ctx context.Context, c *connection, elicit bool)
 func (x *exchange) reportRefusedToken(ctx context.Context, c *connection) object {
 	p := problem{Code: wire.CodeTokenRefused, Integration: c.integration.ID}
 	text := c.title() + " refuses the account's token (" + string(p.Code) + "). Try again in a minute. If it still does, the account must be connected again"
-	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
-	defer cancel()
-	link, err := x.caller.Link(ctx, c.ref, c.integration.ID)
+	link, err := x.link(ctx, c)
 	if err != nil {
 		return errorResult(text+".", p)
 	}

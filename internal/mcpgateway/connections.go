@@ -11,6 +11,7 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry"
+	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -26,6 +27,19 @@ type address struct {
 	ref         model.Ref
 	path, query string
 	base        string // the value of proxy.HeaderBaseURL
+	// direct means that the client has used the address of this account, and not /v1/mcp.
+	direct bool
+}
+
+// reaches reports whether an agent with a key may use the account that is at an address now. The
+// gateway asks it whenever it reads an account, because an account can be given to a user at any time.
+//
+// An agent acts for one person, so it reaches the accounts of its key's user and the shared ones.
+// Elsewhere in the API, a key without a user sees the accounts of all users. Here such a key reaches
+// a user's account only if the key or the address names that account.
+func reaches(key *access.Key, at address, a *model.Account) bool {
+	named := at.direct || !key.EveryAccount()
+	return key.Sees(a) && (named || a.User == "" || a.User == key.User)
 }
 
 // connection is an account at an MCP server, or the place of an account that the caller may connect.
@@ -93,13 +107,13 @@ func (x *exchange) connections(ctx context.Context) ([]*connection, error) {
 }
 
 // connectionAt returns the connection of an account in the key's scope. The error is model.ErrNotFound
-// if the key does not see the account, and cannot connect one of this name either.
+// if the key does not reach the account, and cannot connect one of this name either.
 func (x *exchange) connectionAt(ctx context.Context, at address) (*connection, error) {
 	account, err := x.g.Accounts.Account(ctx, at.ref)
 	if err != nil && !errors.Is(err, model.ErrNotFound) {
 		return nil, err
 	}
-	if err == nil && x.key.Sees(&account) {
+	if err == nil && reaches(x.key, at, &account) {
 		if in, ok := x.g.Integrations.Integration(account.Integration); ok {
 			return &connection{address: at, integration: in, account: &account}, nil
 		}
@@ -124,10 +138,10 @@ func (x *exchange) namedConnections(ctx context.Context) (all []*connection, err
 	return all, checkCount(all)
 }
 
-// allConnections returns the accounts of the key's user and the shared accounts, and a connection for
-// each further integration that the caller may connect. A key without a user sees the accounts of all
-// users elsewhere in the API. Here it gets only the shared ones, because an agent acts for one person.
+// allConnections returns the accounts that the key reaches, and a connection for each further
+// integration that the caller may connect.
 func (x *exchange) allConnections(ctx context.Context) (all []*connection, err error) {
+	// The match lets the index skip the accounts of other users.
 	q := model.Query{Match: model.Match{User: x.key.User, Shared: true}, Limit: 1000}
 	for more := x.key.Limit(&q); more; more = q.After != (model.Ref{}) {
 		page, err := x.g.Accounts.Accounts(ctx, q)
@@ -135,8 +149,9 @@ func (x *exchange) allConnections(ctx context.Context) (all []*connection, err e
 			return nil, err
 		}
 		for _, account := range page.Accounts {
-			if in, ok := x.g.Integrations.Integration(account.Integration); ok && in.MCP != nil {
-				all = append(all, &connection{address: address{ref: account.Ref}, integration: in, account: &account})
+			at := address{ref: account.Ref}
+			if in, ok := x.g.Integrations.Integration(account.Integration); ok && in.MCP != nil && reaches(x.key, at, &account) {
+				all = append(all, &connection{address: at, integration: in, account: &account})
 			}
 		}
 		if err := checkCount(all); err != nil {

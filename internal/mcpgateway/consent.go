@@ -42,13 +42,17 @@ func (u *upstream) belongsTo(ctx context.Context, a *model.Account) bool {
 	return true
 }
 
-// checkAccount returns an error if the proxy would now send another consent's token than the one that the
-// upstream was made for. It matters for what is sent long after the upstream was taken from the pool, such
-// as the end of a session.
-func (u *upstream) checkAccount(ctx context.Context) error {
-	a, err := u.g.Accounts.Account(ctx, u.at.ref)
-	if err == nil && a.State == model.StateActive && !u.belongsTo(ctx, &a) { // The proxy refuses the other states.
+// checkAccount returns an error if the key no longer reaches the account, or if the proxy would now send
+// a session's id with the token of another consent. It matters for what is sent long after the upstream was
+// taken from the pool, such as a call after a slow handshake, or the end of a session.
+func (u *upstream) checkAccount(ctx context.Context, s *session) error {
+	switch a, err := u.g.Accounts.Account(ctx, u.at.ref); {
+	case err != nil:
+		return err
+	case !reaches(u.key, u.at, &a):
+		return model.ErrNotFound
+	case s.id != "" && a.State == model.StateActive && !u.belongsTo(ctx, &a): // The proxy refuses the other states.
 		return errReconnected
 	}
-	return err
+	return nil
 }

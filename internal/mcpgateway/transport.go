@@ -65,12 +65,10 @@ func (a answer) rejectsSession() bool {
 // send sends one HTTP request through the proxy. It follows one redirect, which the proxy allows only
 // to an address of the same server.
 func (u *upstream) send(ctx context.Context, s *session, method string, header http.Header, body []byte) (*http.Response, error) {
-	if s.id != "" {
-		if err := u.checkAccount(ctx); err != nil {
+	for redirected := false; ; redirected = true {
+		if err := u.checkAccount(ctx, s); err != nil {
 			return nil, err
 		}
-	}
-	for redirected := false; ; redirected = true {
 		r, err := http.NewRequestWithContext(ctx, method, "/", bytes.NewReader(body))
 		if err != nil {
 			return nil, err
