@@ -17,8 +17,8 @@ import (
 // run runs a command of grantd against the node.
 func (g *grantd) run(args ...string) (out string, err error) {
 	g.t.Helper()
-	cmd := exec.CommandContext(g.t.Context(), g.file, args...)
-	cmd.Env = append(append(os.Environ(), g.env...), "GRANTD_ADDR="+g.base, "GRANTD_KEY="+g.key)
+	cmd := exec.CommandContext(g.t.Context(), g.Binary, args...)
+	cmd.Env = append(append(os.Environ(), g.Env...), "GRANTD_ADDR="+g.URL, "GRANTD_KEY="+g.key)
 	b, err := cmd.CombinedOutput()
 	return string(b), err
 }

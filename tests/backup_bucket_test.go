@@ -32,7 +32,7 @@ func TestScheduledBackupsOutliveAKilledNode(t *testing.T) {
 	g := startWithKeys(t, append(s.Environ(), "GRANTD_BACKUP_ADDRESS="+address)...)
 	g.addKey("acme")
 	<-sending
-	_ = g.proc.Stop(os.Kill) // the node was killed, so an error is expected
+	_ = g.Process().Stop(os.Kill) // the node was killed, so an error is expected
 	s.Misbehave(nil)
 	g.start()
 
@@ -60,7 +60,7 @@ func TestScheduledBackupsOutliveAKilledNode(t *testing.T) {
 	if said, err := g.run("restore", named, "--data", data); err != nil || !strings.Contains(said, "Accounts: 1.") {
 		t.Errorf("restore: %v\n%s", err, said)
 	}
-	if strings.Contains(g.proc.Output(), "secret-of-the-test") {
+	if strings.Contains(g.Process().Output(), "secret-of-the-test") {
 		t.Error("the log has the secret key")
 	}
 }
@@ -105,29 +105,17 @@ func TestANodeWithoutItsDataHidesNoBackup(t *testing.T) {
 // it starts, so that one may lack what the test has added.
 func (g *grantd) backedUp() {
 	g.t.Helper()
-	for deadline := time.Now().Add(startTimeout); g.metric("grantd_backup_last_success_timestamp_seconds") == "0"; {
+	for deadline := time.Now().Add(startTimeout); g.metric("grantd_backup_last_success_timestamp_seconds") == 0; {
 		if time.Now().After(deadline) || !retry.Sleep(g.t.Context(), 50*time.Millisecond) {
 			g.t.Fatal("no backup was made")
 		}
 	}
 }
 
-// metric returns the value of a metric, as text.
-func (g *grantd) metric(name string) string {
+// metric returns the value of a series, or 0 if there is none.
+func (g *grantd) metric(name string) float64 {
 	g.t.Helper()
-	resp, err := g.http.Get(g.base + "/metrics")
-	if err != nil {
-		g.t.Fatal(err)
-	}
-	defer func() { _ = resp.Body.Close() }()
-	var text strings.Builder
-	if err := resp.Write(&text); err != nil {
-		g.t.Fatal(err)
-	}
-	for line := range strings.Lines(text.String()) {
-		if value, ok := strings.CutPrefix(line, name+" "); ok {
-			return strings.TrimSpace(value)
-		}
-	}
-	return ""
+	values, err := g.Metrics(g.t.Context(), "")
+	mustDo(g.t, err)
+	return values[name]
 }

@@ -28,10 +28,8 @@ import (
 // stopped ends the node in order, for tests that read its data.
 func (g *grantd) stopped() {
 	g.t.Helper()
-	if err := g.proc.Stop(syscall.SIGTERM); err != nil {
-		g.t.Fatalf("stop grantd: %v", err)
-	}
-	g.http.CloseIdleConnections()
+	mustDo(g.t, g.Stop())
+	g.HTTP.CloseIdleConnections()
 }
 
 // refusedStart starts a node that must refuse to run. It returns the line in which the node
@@ -86,12 +84,12 @@ func TestStartThatCannotBeSaysWhatToDoAndChangesNothing(t *testing.T) {
 	g.must(http.MethodPut, "/v1/integrations/keys", wire.NewIntegration{Provider: wire.ProviderCustom, ClientID: "x", Settings: tokenURL("https://idp.example.com/token")}, nil)
 	g.must(http.MethodPost, "/v1/accounts", wire.NewAccount{Tenant: "acme", ID: "crm", Integration: "keys", Credentials: wire.Credentials{Type: wire.TypeAPIKey, APIKey: "the-customers-own-key"}}, nil)
 
-	inUse := refusedStart(t, g.dir)
+	inUse := refusedStart(t, g.Dir)
 	if !strings.Contains(inUse, "in use") {
 		t.Errorf("a second node on the same data: %q", inUse)
 	}
 	g.stopped()
-	config, data := filepath.Join(g.dir, "grantd.yaml"), filepath.Join(g.dir, "data")
+	config, data := filepath.Join(g.Dir, "grantd.yaml"), filepath.Join(g.Dir, "data")
 	kek, admin := filepath.Join(data, "kek.json"), filepath.Join(data, "admin.key")
 	store := filepath.Join(data, "store")
 	original, err := os.ReadFile(config)
@@ -135,7 +133,7 @@ func TestStartThatCannotBeSaysWhatToDoAndChangesNothing(t *testing.T) {
 			case "a data folder that cannot be written":
 				rewrite(t, config, func(s string) string { return strings.Replace(s, "./data", "/proc/grantd", 1) })
 			}
-			said := refusedStart(t, g.dir)
+			said := refusedStart(t, g.Dir)
 			if strings.Contains(said, "\n") {
 				t.Errorf("it took more than a line:\n%s", said)
 			}
@@ -188,7 +186,7 @@ func snapshot(t *testing.T, paths ...string) func() {
 func otherKey(t *testing.T, path string) {
 	t.Helper()
 	other := startGrantd(t)
-	b, err := os.ReadFile(filepath.Join(other.dir, "data", "kek.json"))
+	b, err := os.ReadFile(filepath.Join(other.Dir, "data", "kek.json"))
 	mustDo(t, err)
 	mustDo(t, os.WriteFile(path, b, 0o600))
 }
@@ -329,12 +327,11 @@ func TestFullDiskLosesNothingThatWasAcknowledged(t *testing.T) {
 			mustDo(t, fill(filler))
 		}
 	}
-	<-g.proc.Ended()
-	if out := g.proc.Output(); !strings.Contains(out, "disk full") {
+	<-g.Process().Ended()
+	if out := g.Process().Output(); !strings.Contains(out, "disk full") {
 		t.Errorf("the process ended without saying that the disk is full:\n%s", out)
 	}
 	mustDo(t, os.Remove(filler))
-	g.http.CloseIdleConnections()
 	g.start()
 	for _, id := range acknowledged {
 		var tok wire.Token

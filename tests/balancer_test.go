@@ -10,7 +10,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -65,18 +64,18 @@ func TestNginxBalancesNodes(t *testing.T) {
 	awaitListener(t, balancer)
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM(ca)
-	g.http = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots, ServerName: publicName}}, Timeout: time.Minute}
-	g.base = "https://" + balancer
+	g.HTTP = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots, ServerName: publicName}}, Timeout: time.Minute}
+	g.URL = "https://" + balancer
 
 	for _, path := range []string{"/metrics", "/%6detrics"} {
 		if err := g.call(t.Context(), http.MethodGet, path, nil, nil); err == nil {
 			t.Errorf("%s is public", path)
 		}
 	}
-	stream, err := http.NewRequestWithContext(t.Context(), http.MethodGet, g.base+"/v1/events", nil)
+	stream, err := http.NewRequestWithContext(t.Context(), http.MethodGet, g.URL+"/v1/events", nil)
 	mustDo(t, err)
 	stream.Header.Set("Authorization", "Bearer "+g.key)
-	events, err := g.http.Do(stream)
+	events, err := g.HTTP.Do(stream)
 	mustDo(t, err)
 	defer events.Body.Close()
 	settings := map[string]json.RawMessage{"token_url": wire.AppendString(nil, "https://"+process.FreeAddr(t)+"/token")}
@@ -102,11 +101,11 @@ func TestNginxBalancesNodes(t *testing.T) {
 		retry.Sleep(t.Context(), 50*time.Millisecond) // its token expires within a second
 	}
 	g.must(http.MethodGet, "/v1/accounts/acme/a1/token", nil, nil)
-	mustDo(t, g.proc.Stop(syscall.SIGTERM))
+	mustDo(t, g.Stop())
 	if err := g.call(t.Context(), http.MethodGet, "/v1/accounts/acme/a1/token", nil, nil); err == nil {
 		t.Error("an answer without a node")
 	}
 	g.start()
-	g.base = "https://" + balancer
+	g.URL = "https://" + balancer
 	g.must(http.MethodGet, "/v1/accounts/acme/a1/token", nil, nil)
 }

@@ -22,7 +22,7 @@ func TestAKeyInTheBodyIsVerifiedAndProxied(t *testing.T) {
 		_, _ = fmt.Fprint(w, r.URL.Path, " ", rest)
 	})
 	c.integrateAs(wire.NewIntegration{Provider: "mandrill-key"}, `{"api_base_url": "API", "facts_request": {"url": "API/ping", "body": "{}", "fields": {}}}`)
-	if page, _ := c.visit(c.base+c.link("mandrill-key"), url.Values{"api_key": {`"key": "hush-key"`}}); !strings.Contains(page, "is connected") {
+	if page, _ := c.visit(c.URL+c.link("mandrill-key"), url.Values{"api_key": {`"key": "hush-key"`}}); !strings.Contains(page, "is connected") {
 		t.Fatalf("the key gets %s", page)
 	}
 	p := &proxied{grantd: c.grantd}

@@ -133,8 +133,8 @@ func TestEntriesOfTheCatalogueGuideConnect(t *testing.T) {
 	for id, example := range examples {
 		shell := exec.CommandContext(t.Context(), "bash", "-euo", "pipefail", "-c", commands[id])
 		shell.Dir = work
-		shell.Env = append(os.Environ(), "PATH="+filepath.Dir(node.file)+string(filepath.ListSeparator)+os.Getenv("PATH"),
-			"GRANTD_ADDR="+node.base, "GRANTD_KEY="+node.key, "CLIENT_ID=our-id", "CLIENT_SECRET=our-secret")
+		shell.Env = append(os.Environ(), "PATH="+filepath.Dir(node.Binary)+string(filepath.ListSeparator)+os.Getenv("PATH"),
+			"GRANTD_ADDR="+node.URL, "GRANTD_KEY="+node.key, "CLIENT_ID=our-id", "CLIENT_SECRET=our-secret")
 		printed, err := shell.CombinedOutput()
 		link := regexp.MustCompile(`http://\S+/connect/\S+`).Find(printed)
 		if err != nil || link == nil {
@@ -151,7 +151,7 @@ func TestEntriesOfTheCatalogueGuideConnect(t *testing.T) {
 			if scope := next.Query().Get("scope"); id == "ledger" && scope != "invoices,contacts,offline" && scope != "contacts,invoices,offline" {
 				t.Errorf("ledger: the requested scopes are %q", scope)
 			}
-			shown, _ = person.visit(node.base+"/callback?code=c&state="+next.Query().Get("state")+example.callback, nil)
+			shown, _ = person.visit(node.URL+"/callback?code=c&state="+next.Query().Get("state")+example.callback, nil)
 		}
 		if !strings.Contains(shown, "is connected") {
 			t.Errorf("%s: the customer's last page is %s", id, shown)

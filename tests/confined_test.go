@@ -28,11 +28,8 @@ func TestNodeRunsAsAnOrdinaryUserOnAReadOnlyRoot(t *testing.T) {
 	dir, err := os.MkdirTemp("", "grantd-confined-") // t.TempDir is closed to other users
 	mustDo(t, err)
 	t.Cleanup(func() { mustDo(t, os.RemoveAll(dir)) })
-	program, work := filepath.Join(dir, "grantd"), filepath.Join(dir, "work")
-	text, err := os.ReadFile(grantdBinary(t))
-	mustDo(t, err)
+	program, work := process.PublicCopy(t, grantdBinary(t)), filepath.Join(dir, "work")
 	mustDo(t, os.Chmod(dir, 0o755))
-	mustDo(t, os.WriteFile(program, text, 0o755))
 	mustDo(t, os.Mkdir(work, 0o700))
 	mustDo(t, os.WriteFile(filepath.Join(work, "grantd.yaml"), []byte("node: {data_dir: ./data}\nhttp: {listen: '127.0.0.1:0'}\nlog: {format: json}\n"), 0o644))
 	mustDo(t, os.Chown(work, 65534, 65534))

@@ -48,7 +48,7 @@ func startBehindTLS(t *testing.T) (g *grantd, public string) {
 	proxy := httptest.NewTLSServer(&httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(target.Load()) }})
 	t.Cleanup(proxy.Close)
 	g = startGrantd(t, "GRANTD_HTTP_PUBLIC_URL="+proxy.URL)
-	base, err := url.Parse(g.base)
+	base, err := url.Parse(g.URL)
 	mustDo(t, err)
 	target.Store(base)
 	return g, proxy.URL

@@ -141,7 +141,7 @@ func TestComponentInFrameworks(t *testing.T) {
 	g.must(http.MethodPost, "/v1/sessions", wire.NewSession{Tenant: "acme", Allow: []string{wire.AllowConnect, wire.AllowRename, wire.AllowDisconnect}}, &s)
 	var seen componentSeen
 	pictures := t.ArtifactDir()
-	chromium.Run(t, "components.mjs", map[string]any{"executable": chromium.Executable, "node": g.base, "key": s.Key.Reveal(), "pictures": pictures}, &seen)
+	chromium.Run(t, "components.mjs", map[string]any{"executable": chromium.Executable, "node": g.URL, "key": s.Key.Reveal(), "pictures": pictures}, &seen)
 	if manual := os.Getenv("GRANTD_PICTURES"); manual != "" { // make pictures
 		picture, err := os.ReadFile(filepath.Join(pictures, "component-many.png"))
 		if err == nil {

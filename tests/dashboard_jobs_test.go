@@ -41,8 +41,8 @@ func (p shownPage) String() string {
 func (g *grantd) useForms(key string) formUser {
 	jar, err := cookiejar.New(nil)
 	mustDo(g.t, err)
-	u := formUser{g, &http.Client{Jar: jar, Transport: g.http.Transport, Timeout: time.Minute}}
-	u.arrive(u.client.PostForm(g.base+"/ui/signin", url.Values{"key": {key}, "next": {"/ui/providers/slack"}}))
+	u := formUser{g, &http.Client{Jar: jar, Transport: g.HTTP.Transport, Timeout: time.Minute}}
+	u.arrive(u.client.PostForm(g.URL+"/ui/signin", url.Values{"key": {key}, "next": {"/ui/providers/slack"}}))
 	return u
 }
 
@@ -57,7 +57,7 @@ func (u formUser) arrive(res *http.Response, err error) shownPage {
 
 func (u formUser) open(path string) shownPage {
 	u.t.Helper()
-	return u.arrive(u.client.Get(u.base + path))
+	return u.arrive(u.client.Get(u.URL + path))
 }
 
 var hiddenField = regexp.MustCompile(`<input type="hidden" name="([^"]+)" value="([^"]*)"`)
@@ -72,7 +72,7 @@ func (u formUser) submit(p shownPage, action string, entered ...string) shownPag
 	for i := 0; i < len(entered); i += 2 {
 		form.Add(entered[i], entered[i+1])
 	}
-	return u.arrive(u.client.PostForm(u.base+action, form))
+	return u.arrive(u.client.PostForm(u.URL+action, form))
 }
 
 func (u formUser) wants(p shownPage, texts ...string) {

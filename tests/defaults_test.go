@@ -28,7 +28,7 @@ func TestAFormWithoutAFieldTakesWhatThePageWouldShow(t *testing.T) {
 		{"clockify-key", nil, "euc1.clockify.me"}, // the account keeps its region
 		{"shopify-key", nil, ""},                  // its shop has no default
 	} {
-		page, _ := c.visit(c.base+c.link(tc.id), url.Values{"api_key": {"hush"}, "host": tc.host})
+		page, _ := c.visit(c.URL+c.link(tc.id), url.Values{"api_key": {"hush"}, "host": tc.host})
 		got := ""
 		if len(asked) > 0 {
 			got = <-asked

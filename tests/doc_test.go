@@ -6,15 +6,11 @@
 package tests
 
 import (
-	"os"
 	"testing"
 
 	"go.uber.org/goleak"
 )
 
 func TestMain(m *testing.M) {
-	goleak.VerifyTestMain(m, goleak.Cleanup(func(code int) {
-		_, _ = os.RemoveAll(released.dir), os.RemoveAll(checked.dir) // "" removes nothing
-		os.Exit(code)
-	}))
+	goleak.VerifyTestMain(m)
 }

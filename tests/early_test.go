@@ -32,7 +32,7 @@ func TestEarlyAnswersArrive(t *testing.T) {
 			for range 5 {
 				all.Go(func() {
 					head := fmt.Sprintf("POST %s HTTP/1.1\r\nHost: grantd\r\nAuthorization: Bearer %s\r\nContent-Type: application/json\r\nContent-Length: %d\r\n%s\r\n", path, p.key, 6<<20, expect)
-					if res, err := sendWhole(strings.TrimPrefix(p.base, "http://"), head, 6<<20); err != nil || res.StatusCode != want || len(res.Header["X-Request-Id"]) != 1 {
+					if res, err := sendWhole(strings.TrimPrefix(p.URL, "http://"), head, 6<<20); err != nil || res.StatusCode != want || len(res.Header["X-Request-Id"]) != 1 {
 						t.Errorf("%s %s: %v, %v", path, expect, res, err)
 					}
 				})
@@ -83,7 +83,7 @@ func TestInterimAnswersChangeNothing(t *testing.T) {
 			return nil
 		}}))
 		res, _ := p.ask(req)
-		if link := "<" + p.base + "/v1/proxy/acme/crm/style>; rel=preload"; hints.Get("Link") != link || hints.Get("X-Echo") != "Bearer [redacted]" {
+		if link := "<" + p.URL + "/v1/proxy/acme/crm/style>; rel=preload"; hints.Get("Link") != link || hints.Get("X-Echo") != "Bearer [redacted]" {
 			t.Errorf("%s: the hints are %v", path, hints)
 		}
 		if res.StatusCode != want || len(res.Header["X-Request-Id"]) != 1 {

@@ -8,7 +8,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -34,7 +33,7 @@ func (p *proxied) gateway(roots string, apis ...string) []string {
 	for _, api := range apis {
 		addrs = append(addrs, process.FreeAddr(p.t))
 		_, _ = fmt.Fprintf(&servers, "server { listen %s; %s }\n", addrs[len(addrs)-1], strings.NewReplacer(
-			"https://api.example.com/", api, "http://127.0.0.1:8420", p.base, "/etc/ssl/certs/ca-certificates.crt", roots,
+			"https://api.example.com/", api, "http://127.0.0.1:8420", p.URL, "/etc/ssl/certs/ca-certificates.crt", roots,
 		).Replace(sample))
 	}
 	startNginx(p.t, fmt.Sprintf(`map "" $grantd_key { default "%s"; } %s`, p.key, &servers))
@@ -97,7 +96,7 @@ func TestGatewayAddsTheCredential(t *testing.T) {
 	ask("GET", addrs[1], "contacts", 502, "")
 	p.must(http.MethodDelete, "/v1/accounts/acme/crm", nil, nil)
 	ask("GET", addrs[0], "contacts", 409, "")
-	mustDo(t, p.proc.Stop(syscall.SIGTERM))
+	mustDo(t, p.Stop())
 	ask("GET", addrs[0], "contacts", 503, "")
 	p.start()
 }

@@ -4,15 +4,14 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
@@ -20,55 +19,36 @@ import (
 	"github.com/grantd/grantd/wire"
 )
 
-// build is a build of grantd for all tests that need it.
-type build struct {
-	race bool // detects data races, if there is a C compiler
-	once sync.Once
-	dir  string
-	err  error
-}
+// dependOnScripts makes cached results depend on what the programs beside grantd read.
+var dependOnScripts = sync.OnceValue(func() error {
+	return errors.Join(process.DependsOnSources("..", "./scripts/localcluster"),
+		process.DependsOn("browser", "mcp", "../client/js", "../client/examples", "../scripts/cluster", "../scripts/certs"))
+})
 
-// released is built as users get it. checked also detects data races. It is several times
-// slower, so it is for tests that make many requests at once.
-var released, checked = &build{}, &build{race: true}
-
-// program builds grantd if that was not done yet, and returns its path. [TestMain] removes it.
-func (b *build) program(t testing.TB) string {
-	t.Helper()
-	b.once.Do(func() {
-		if b.err = process.DependsOn(".."); b.err != nil {
-			return
-		}
-		if b.dir, b.err = os.MkdirTemp("", "grantd-tests-"); b.err != nil {
-			return
-		}
-		var flags []string
-		if cgo, _ := exec.Command("go", "env", "CGO_ENABLED").Output(); b.race && string(cgo) == "1\n" {
-			flags = []string{"-race"}
-		}
-		b.err = process.Build("..", "./cmd/grantd", filepath.Join(b.dir, "grantd"), flags...)
-	})
-	if b.err != nil {
-		t.Fatal(b.err)
-	}
-	return filepath.Join(b.dir, "grantd")
-}
-
+// grantdBinary returns the build of grantd that all suites share.
 func grantdBinary(t testing.TB) string {
 	t.Helper()
-	return released.program(t)
+	if err := dependOnScripts(); err != nil {
+		t.Fatal(err)
+	}
+	return process.GrantdBinary(t)
+}
+
+// checked returns a build that detects data races, if there is a C compiler. It is several times
+// slower, so it is for tests that make many requests at once.
+func checked(t *testing.T) string {
+	t.Helper()
+	if cgo, _ := exec.Command("go", "env", "CGO_ENABLED").Output(); string(cgo) != "1\n" {
+		return grantdBinary(t)
+	}
+	return process.Binary(t, "./cmd/grantd", "-race")
 }
 
 // grantd is a running node. Tests use it over plain HTTP.
 type grantd struct {
-	t    *testing.T
-	file string   // the program
-	dir  string   // its working directory
-	env  []string // overrides of its configuration
-	proc *process.Process
-	base string
-	key  string
-	http *http.Client
+	*process.Grantd
+	t   *testing.T
+	key string
 }
 
 // startTimeout limits the start of a node on a busy machine.
@@ -78,70 +58,47 @@ const startTimeout = time.Minute
 // its configuration.
 func startGrantd(t *testing.T, env ...string) *grantd {
 	t.Helper()
-	return startBuild(t, released, env...)
+	return startBuild(t, grantdBinary(t), env...)
 }
 
-func startBuild(t *testing.T, b *build, env ...string) *grantd {
+func startBuild(t *testing.T, binary string, env ...string) *grantd {
 	t.Helper()
-	g := &grantd{t: t, file: b.program(t), dir: t.TempDir(), env: env, http: &http.Client{
-		Transport: &http.Transport{MaxIdleConnsPerHost: 256},
-		Timeout:   time.Minute,
-	}}
-	const config = `
+	mustDo(t, dependOnScripts())
+	g := &grantd{Grantd: process.NewGrantdOf(t, binary, "n1", env...), t: t}
+	g.Configure(`
 node: {name: n1, data_dir: ./data}
 http: {listen: "127.0.0.1:0"}
 log: {level: info, format: json}
 outgoing: {allow: [127.0.0.1]}
-`
-	if err := os.WriteFile(filepath.Join(g.dir, "grantd.yaml"), []byte(config), 0o600); err != nil {
-		t.Fatal(err)
-	}
+`)
 	g.start()
-	key, err := os.ReadFile(filepath.Join(g.dataDir(), "admin.key"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	g.key = strings.TrimSpace(string(key))
+	g.key = process.AdminKey(t, g.dataDir()).Reveal()
 	t.Cleanup(func() {
-		g.http.CloseIdleConnections()
-		if err := g.proc.Stop(syscall.SIGTERM); err != nil {
-			t.Errorf("grantd did not end well after SIGTERM: %v", err)
-		}
-		if t.Failed() {
-			t.Logf("the last output of grantd:\n%s", g.proc.Output())
-		}
+		g.HTTP.CloseIdleConnections()
+		mustDo(t, g.Stop())
 	})
 	return g
 }
 
 // dataDir is the node's data folder.
 func (g *grantd) dataDir() string {
-	for _, v := range g.env {
+	for _, v := range g.Env {
 		if dir, ok := strings.CutPrefix(v, "GRANTD_NODE_DATA_DIR="); ok {
 			return dir
 		}
 	}
-	return filepath.Join(g.dir, "data")
+	return filepath.Join(g.Dir, "data")
 }
 
 func (g *grantd) start() {
 	g.t.Helper()
-	cmd := exec.Command(g.file, "serve", "--config", "grantd.yaml")
-	cmd.Dir, cmd.Env = g.dir, append(os.Environ(), g.env...)
-	ctx, cancel := context.WithTimeout(g.t.Context(), startTimeout)
-	defer cancel()
-	p, err := process.Start(ctx, cmd, process.ServingAddr)
-	if err != nil {
-		g.t.Fatalf("start grantd: %v", err)
-	}
-	g.proc, g.base = p, "http://"+p.Ready
+	mustDo(g.t, g.Start(g.t.Context(), g.Command()))
 }
 
 // killAndRestart kills the node, as a power cut does, and starts it again.
 func (g *grantd) killAndRestart() {
 	g.t.Helper()
-	_ = g.proc.Stop(os.Kill) // the node was killed, so an error is expected
-	g.http.CloseIdleConnections()
+	mustDo(g.t, g.Kill())
 	g.start()
 }
 
@@ -156,7 +113,7 @@ func (g *grantd) call(ctx context.Context, method, path string, in, out any) err
 		}
 		body = bytes.NewReader(b)
 	}
-	req, err := http.NewRequestWithContext(ctx, method, g.base+path, body)
+	req, err := http.NewRequestWithContext(ctx, method, g.URL+path, body)
 	if err != nil {
 		return err
 	}
@@ -165,7 +122,7 @@ func (g *grantd) call(ctx context.Context, method, path string, in, out any) err
 	if in != nil {
 		req.Header.Set("Content-Type", "application/json")
 	}
-	resp, err := g.http.Do(req)
+	resp, err := g.HTTP.Do(req)
 	if err != nil {
 		return err
 	}

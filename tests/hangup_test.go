@@ -43,10 +43,10 @@ func TestSIGHUPReadsAgain(t *testing.T) {
 	// hangUp returns what the node logs until it has read everything.
 	hangUp := func(last string) string {
 		t.Helper()
-		before := len(g.proc.Output())
-		mustDo(t, g.proc.Signal(syscall.SIGHUP))
+		before := len(g.Process().Output())
+		mustDo(t, g.Signal(syscall.SIGHUP))
 		for deadline := time.Now().Add(startTimeout); ; {
-			if log := g.proc.Output()[before:]; strings.Contains(log, last) {
+			if log := g.Process().Output()[before:]; strings.Contains(log, last) {
 				return log
 			}
 			if time.Now().After(deadline) || !retry.Sleep(t.Context(), 10*time.Millisecond) {
@@ -68,12 +68,12 @@ func TestSIGHUPReadsAgain(t *testing.T) {
 	ends := time.Now().Add(2 * time.Hour).Truncate(time.Second)
 	certify(ends)
 	write("gossip.key", []byte("no key"))
-	config := filepath.Join(g.dir, "grantd.yaml")
+	config := filepath.Join(g.Dir, "grantd.yaml")
 	rewrite(t, config, func(s string) string {
 		return strings.Replace(s, "level: info", "level: error", 1) + "events: {refreshed: true}\n"
 	})
 	expect(hangUp("need a restart"), `"keys":"log.level http.tls cluster.tls"`, `"key":"cluster.gossip_key","err":`, `"keys":"events.refreshed"`)
-	conn, err := tls.Dial("tcp", strings.TrimPrefix(g.base, "http://"), &tls.Config{InsecureSkipVerify: true})
+	conn, err := tls.Dial("tcp", strings.TrimPrefix(g.URL, "http://"), &tls.Config{InsecureSkipVerify: true})
 	mustDo(t, err)
 	if got := conn.ConnectionState().PeerCertificates[0].NotAfter; !got.Equal(ends) {
 		t.Errorf("the certificate ends at %v, want %v", got, ends)

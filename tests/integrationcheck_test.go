@@ -21,7 +21,7 @@ import (
 func (g *grantd) shell(line string) (stdout, stderr string, status int) {
 	g.t.Helper()
 	cmd := exec.CommandContext(g.t.Context(), "sh", "-c", line)
-	cmd.Env = append(os.Environ(), "GRANTD_ADDR="+g.base, "GRANTD_KEY="+g.key, "PATH="+filepath.Dir(g.file)+":"+os.Getenv("PATH"))
+	cmd.Env = append(os.Environ(), "GRANTD_ADDR="+g.URL, "GRANTD_KEY="+g.key, "PATH="+filepath.Dir(g.Binary)+":"+os.Getenv("PATH"))
 	var errs strings.Builder
 	cmd.Stderr = &errs
 	out, _ := cmd.Output()

@@ -61,8 +61,8 @@ func (g *grantd) restartWith(kek string) {
 }
 
 func (g *grantd) setKEK(kek string) {
-	g.env = slices.DeleteFunc(g.env, func(v string) bool { return strings.HasPrefix(v, "GRANTD_SEAL_KEK=") })
-	g.env = append(g.env, "GRANTD_SEAL_KEK="+kek)
+	g.Env = slices.DeleteFunc(g.Env, func(v string) bool { return strings.HasPrefix(v, "GRANTD_SEAL_KEK=") })
+	g.Env = append(g.Env, "GRANTD_SEAL_KEK="+kek)
 }
 
 // refusesKEK checks that the stopped node does not start with a key, and says why.
@@ -71,7 +71,7 @@ func (g *grantd) refusesKEK(kek, why string) {
 	ctx, cancel := context.WithTimeout(g.t.Context(), startTimeout)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, grantdBinary(g.t), "serve", "--config", "grantd.yaml")
-	cmd.Dir, cmd.Env = g.dir, append(append(os.Environ(), g.env...), "GRANTD_SEAL_KEK="+kek)
+	cmd.Dir, cmd.Env = g.Dir, append(append(os.Environ(), g.Env...), "GRANTD_SEAL_KEK="+kek)
 	out, err := cmd.CombinedOutput()
 	if exit := (*exec.ExitError)(nil); !errors.As(err, &exit) || !strings.Contains(string(out), why) {
 		g.t.Errorf("with %s it ended with %v, want %q in:\n%s", kek, err, why, out)
@@ -163,7 +163,7 @@ func TestANodeWorksWithoutItsKMSAndAStartWaitsForIt(t *testing.T) {
 	if !told.Load() {
 		t.Error("it started without its KMS")
 	}
-	if out := g.proc.Output(); !strings.Contains(out, "Vault is sealed") {
+	if out := g.Process().Output(); !strings.Contains(out, "Vault is sealed") {
 		t.Errorf("the log does not say what the KMS said:\n%s", out)
 	}
 	g.opens("acme")
@@ -258,7 +258,7 @@ func TestAKeyFileIsMadeOnce(t *testing.T) {
 // KMS or, as there are two, some time after the second.
 func (g *grantd) killedIn(r wire.Rewrap, vault *kms.Vault, request int, after time.Duration) {
 	g.t.Helper()
-	running := g.proc
+	running := g.Process()
 	kill := func() { _ = running.Signal(os.Kill) }
 	var requests atomic.Int32
 	vault.Before(func() error {
@@ -273,8 +273,7 @@ func (g *grantd) killedIn(r wire.Rewrap, vault *kms.Vault, request int, after ti
 	if _, err := g.rewrap(r); errors.As(err, new(refusal)) {
 		g.t.Fatal(err)
 	}
-	<-g.proc.Ended()
+	<-g.Process().Ended()
 	vault.Before(nil)
-	g.http.CloseIdleConnections()
 	g.start()
 }

@@ -17,7 +17,7 @@ func TestANodeOutlivesTheReaderOfItsLog(t *testing.T) {
 	t.Parallel()
 	r, w, err := os.Pipe()
 	mustDo(t, err)
-	cmd := exec.Command(released.program(t), "serve")
+	cmd := exec.Command(grantdBinary(t), "serve")
 	cmd.Env = append(os.Environ(), "GRANTD_NODE_DATA_DIR="+t.TempDir(), "GRANTD_HTTP_LISTEN=127.0.0.1:0", "GRANTD_LOG_FORMAT=json")
 	cmd.Stderr = w
 	mustDo(t, cmd.Start())

@@ -110,7 +110,7 @@ func (w *agentWorld) revoke(t *testing.T, integration string) {
 	s := w.servers[integration]
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodDelete, s.as.URL()+"/grants", nil)
 	mustDo(t, err)
-	res, err := w.http.Do(req)
+	res, err := w.HTTP.Do(req)
 	mustDo(t, err)
 	if res.Body.Close(); res.StatusCode != http.StatusNoContent {
 		t.Fatalf("the revocation was answered %s", res.Status)

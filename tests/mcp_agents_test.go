@@ -90,10 +90,10 @@ func (w *agentWorld) tryClient(t *testing.T, agent *agentProcess, client string,
 			integration := []string{"files", "notes"}[(i+w.users/2)%2]
 			user := w.newUser()
 			t.Run(fmt.Sprintf("%s, modern %v, elicits %v, %s, single %v", strings.ReplaceAll(client, "/", " "), open.Modern, open.Elicits, integration, single), func(t *testing.T) {
-				open.Do, open.Client, open.URL, open.Key = "open", client, w.base+"/v1/mcp", w.mint(t, w.backend, user)
+				open.Do, open.Client, open.URL, open.Key = "open", client, w.URL+"/v1/mcp", w.mint(t, w.backend, user)
 				echo := integration + "__echo"
 				if single {
-					open.URL, open.Key, echo = w.base+"/v1/proxy/acme/of-"+user+"/", w.mint(t, w.backend, user, integration), "echo"
+					open.URL, open.Key, echo = w.URL+"/v1/proxy/acme/of-"+user+"/", w.mint(t, w.backend, user, integration), "echo"
 				}
 				agent.do(t, open)
 				w.connectTwice(t, agent, open, integration, user, echo)
@@ -141,7 +141,7 @@ func (w *agentWorld) connectTwice(t *testing.T, agent *agentProcess, open agentS
 // openAgent gives an agent a key, and returns the link that it gets for the integration "notes".
 func (w *agentWorld) openAgent(t *testing.T, agent *agentProcess, key string) (link string) {
 	t.Helper()
-	agent.do(t, agentStep{Do: "open", Client: "@modelcontextprotocol/client", Modern: true, URL: w.base + "/v1/mcp", Key: key})
+	agent.do(t, agentStep{Do: "open", Client: "@modelcontextprotocol/client", Modern: true, URL: w.URL + "/v1/mcp", Key: key})
 	return agent.do(t, callStep("notes__echo", hello)).link(t)
 }
 
@@ -276,7 +276,7 @@ func (w *agentWorld) agentOfTheManual(t *testing.T, _ *agentProcess) {
 	var answers struct{ Before, After string }
 	_, err = process.RunScript(t, "mcp", "manual.mjs", map[string]any{
 		"code": blocks[0].text, "user": map[string]string{"tenant": "acme", "user": w.newUser()}, "person": person.URL,
-		"env": map[string]string{"GRANTD_ADDR": w.base, "GRANTD_KEY": w.backend},
+		"env": map[string]string{"GRANTD_ADDR": w.URL, "GRANTD_KEY": w.backend},
 	}, &answers)
 	mustDo(t, err)
 	if !connectLink.MatchString(answers.Before) || answers.After != "Echo: hello" {

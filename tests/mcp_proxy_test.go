@@ -105,8 +105,8 @@ func startProxiedMCP(t *testing.T, ttl time.Duration) *proxiedMCP {
 	t.Helper()
 	gate := startMCPGate(t)
 	resource := gate.URL + "/mcp"
-	g := startBuild(t, checked)
-	w := &proxiedMCP{mcpWorld: &mcpWorld{grantd: g, public: g.base, as: authserver.Start(t, authserver.OIDCProvider, authserver.Options{AccessTTL: ttl, Resource: resource})}, gate: gate}
+	g := startBuild(t, checked(t))
+	w := &proxiedMCP{mcpWorld: &mcpWorld{grantd: g, public: g.URL, as: authserver.Start(t, authserver.OIDCProvider, authserver.Options{AccessTTL: ttl, Resource: resource})}, gate: gate}
 	gate.startServer(t, w.as)
 
 	w.must(http.MethodPut, "/v1/integrations/files", wire.NewIntegration{MCPURL: resource, DisplayName: "Acme Assistant"}, nil)
@@ -118,7 +118,7 @@ func startProxiedMCP(t *testing.T, ttl time.Duration) *proxiedMCP {
 // run runs a script of tests/mcp with the URL and the key that an MCP client gets.
 func (w *proxiedMCP) run(t *testing.T, script, url string, in map[string]any, out any) {
 	t.Helper()
-	in["url"], in["key"] = w.base+url, w.key
+	in["url"], in["key"] = w.URL+url, w.key
 	output, err := process.RunScript(t, "mcp", script, in, out)
 	if err != nil {
 		t.Fatal(err)

@@ -111,7 +111,7 @@ func (w *mcpWorld) connect(account string) {
 // header of a browser. If it is empty, the request is like that of a script.
 func (w *mcpWorld) browse(path, accept string, cookies []*http.Cookie) (*http.Response, string) {
 	w.t.Helper()
-	req, err := http.NewRequestWithContext(w.t.Context(), http.MethodGet, w.base+path, nil)
+	req, err := http.NewRequestWithContext(w.t.Context(), http.MethodGet, w.URL+path, nil)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -121,7 +121,7 @@ func (w *mcpWorld) browse(path, accept string, cookies []*http.Cookie) (*http.Re
 	for _, c := range cookies {
 		req.AddCookie(c)
 	}
-	answer, err := w.http.Transport.RoundTrip(req)
+	answer, err := w.HTTP.Transport.RoundTrip(req)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -140,7 +140,7 @@ func (w *mcpWorld) knows(client string) bool {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	answer, err := w.http.Transport.RoundTrip(req)
+	answer, err := w.HTTP.Transport.RoundTrip(req)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -197,10 +197,10 @@ func TestMCPServerIsConnectedByItsURLAlone(t *testing.T) {
 			if kind == wire.MCPClientDocument {
 				w.public = "https://grants.example.com"
 				w.grantd = startGrantd(t, "GRANTD_HTTP_PUBLIC_URL="+w.public)
-				o.ClientDocuments = w.base
+				o.ClientDocuments = w.URL
 			} else {
 				w.grantd = startGrantd(t)
-				w.public = w.base
+				w.public = w.URL
 			}
 			w.as = authserver.Start(t, authserver.OIDCProvider, o)
 			issuer := w.as.Metadata.Issuer

@@ -50,7 +50,7 @@ func TestNetSuitesTokensAreVerifiedAndSignProxiedRequests(t *testing.T) {
 		_, _ = fmt.Fprint(w, r.PostForm, n)
 	})
 	c.integrateAs(wire.NewIntegration{Provider: "netsuite-key"}, `{"api_base_url": "API", "api_base_urls": null, "facts_request": {"url": "API/{account_id}/time", "fields": {}}}`)
-	link := c.base + c.link("netsuite-key")
+	link := c.URL + c.link("netsuite-key")
 	form := url.Values{"account_id": {"1234567-sb1"}, "consumer_key": {"ck"}, "consumer_secret": {"hush-consumer"}, "access_token": {"id"}, "access_token_secret": {"hush-wrong"}}
 	if page, _ := c.visit(link, form); !strings.Contains(page, "was not accepted") {
 		t.Fatalf("a wrong secret gets %s", page)

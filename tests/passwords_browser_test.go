@@ -43,8 +43,8 @@ func TestFormsWithAPasswordManager(t *testing.T) {
 		"site and key":        link("site", wire.Input{Name: "site", Title: "Site"}, key),
 		"user and password":   link("user", wire.Input{Name: "username", Title: "User name"}, password),
 		"email and password":  link("email", wire.Input{Name: "email", Title: "Email address"}, password),
-		"a new integration":   g.base + "/ui/start?provider=salesforce",
-		"a new client secret": g.base + "/ui/integrations/one",
+		"a new integration":   g.URL + "/ui/start?provider=salesforce",
+		"a new client secret": g.URL + "/ui/integrations/one",
 	}
 	var seen struct {
 		Filled           map[string][]string
@@ -52,7 +52,7 @@ func TestFormsWithAPasswordManager(t *testing.T) {
 	}
 	chromium.Run(t, "passwords.mjs", map[string]any{
 		"executable": chromium.Executable, "profile": t.TempDir(), "links": links,
-		"signIn":   map[string]any{"link": g.base + "/ui/", "values": map[string]string{"key": g.key}},
+		"signIn":   map[string]any{"link": g.URL + "/ui/", "values": map[string]string{"key": g.key}},
 		"pasted":   map[string]any{"link": links["two keys"], "values": map[string]string{"api_key": "good-key", "app_key": "app-key"}},
 		"scripted": map[string]any{"link": links["user and password"], "values": map[string]string{"username": "good-key", "password": "app-key"}},
 	}, &seen)

@@ -26,7 +26,7 @@ func TestPicturesOfTheManual(t *testing.T) {
 	// The node's first look at all accounts, ten seconds after its start, tells it how many usually need reauth.
 	// Only a later rise is a finding.
 	firstLook := time.After(12 * time.Second)
-	f := newFleet(t, g.base, wire.Secret(g.key), 3000)
+	f := newFleet(t, g.URL, wire.Secret(g.key), 3000)
 	<-firstLook
 	f.haveABadDay()
 	g.eventually(func() error {
@@ -43,7 +43,7 @@ func TestPicturesOfTheManual(t *testing.T) {
 	}
 	pages := map[string]string{"dashboard.png": "/ui/", "account.png": dashboardPages["account"], "tenant.png": dashboardPages["tenant"]}
 	chromium.Run(t, "pictures.mjs", map[string]any{
-		"url": g.base, "executable": chromium.Executable, "key": g.key, "pages": pages, "folder": folder, "all": dashboardPages, "folderOfAll": os.Getenv("GRANTD_ALL_PICTURES"),
+		"url": g.URL, "executable": chromium.Executable, "key": g.key, "pages": pages, "folder": folder, "all": dashboardPages, "folderOfAll": os.Getenv("GRANTD_ALL_PICTURES"),
 	}, &seen)
 	for _, flaw := range seen.Flaws {
 		t.Error(flaw)

@@ -70,7 +70,7 @@ func (w *policyWorld) send(key string, all []rawRequest) map[string]int {
 			for i := next.Add(1) - 1; i < int64(len(all)); i = next.Add(1) - 1 {
 				if conn == nil {
 					var err error
-					if conn, err = net.Dial("tcp", strings.TrimPrefix(w.base, "http://")); err != nil {
+					if conn, err = net.Dial("tcp", strings.TrimPrefix(w.URL, "http://")); err != nil {
 						w.t.Error(err)
 						return
 					}
@@ -294,7 +294,7 @@ func TestRequestsOutsideThePolicyOfAKeyNeverLeaveTheNode(t *testing.T) {
 		t.Errorf("the caller is told %d %s", res.StatusCode, body)
 	}
 	w.eventually(func() error {
-		if !strings.Contains(w.proc.Output(), `"method":"GET","route":"/v1/proxy/{tenant}/{account}/{path...}"`) || !strings.Contains(w.proc.Output(), `"code":"outside_policy"`) {
+		if !strings.Contains(w.Process().Output(), `"method":"GET","route":"/v1/proxy/{tenant}/{account}/{path...}"`) || !strings.Contains(w.Process().Output(), `"code":"outside_policy"`) {
 			return errors.New("the log does not have the refusal")
 		}
 		return nil

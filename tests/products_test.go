@@ -235,7 +235,7 @@ ENABLED = false
 
 	proxy := &proxied{grantd: p.grantd}
 	res, _ := proxy.ask(proxy.request("GET", id, "/user/repos?limit=1", nil))
-	if want := "<" + p.base + "/v1/proxy/acme/" + id + "/user/repos?"; !strings.Contains(res.Header.Get("Link"), want) {
+	if want := "<" + p.URL + "/v1/proxy/acme/" + id + "/user/repos?"; !strings.Contains(res.Header.Get("Link"), want) {
 		t.Errorf("the link to the next page is %s, want %s", res.Header.Get("Link"), want)
 	}
 	p.wroteNowhere(key.Token)

@@ -38,7 +38,7 @@ func TestRequestToTheAPIEndsWithItsCaller(t *testing.T) {
 		ctx, leave := context.WithCancel(t.Context())
 		done := make(chan error, 1)
 		go func() {
-			res, err := p.http.Do(p.request("POST", "crm", path, body).WithContext(ctx))
+			res, err := p.HTTP.Do(p.request("POST", "crm", path, body).WithContext(ctx))
 			if err == nil {
 				_, err = io.Copy(io.Discard, res.Body)
 				_ = res.Body.Close()
@@ -74,7 +74,7 @@ func TestAnswerArrivesWholeAlthoughItsGrantEnds(t *testing.T) {
 		_, _ = io.WriteString(w, "two")
 	})
 	grant := p.account("crm", nil, wire.Credentials{})
-	res, err := p.http.Do(p.request("GET", "crm", "/", nil))
+	res, err := p.HTTP.Do(p.request("GET", "crm", "/", nil))
 	mustDo(t, err)
 	defer res.Body.Close()
 	mustDo(t, p.provider.Revoke(grant))

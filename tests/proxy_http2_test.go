@@ -48,8 +48,8 @@ func startProxiedTLS(t *testing.T, handler http.Handler) (*proxied, *x509.CertPo
 
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM([]byte(server.Certificate))
-	p.base = strings.Replace(p.base, "http://", "https://", 1)
-	p.http.Transport = &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, ForceAttemptHTTP2: true}
+	p.URL = strings.Replace(p.URL, "http://", "https://", 1)
+	p.HTTP.Transport = &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, ForceAttemptHTTP2: true}
 	return p, roots
 }
 
@@ -104,7 +104,7 @@ func TestProxyPassesOnGRPC(t *testing.T) {
 	p, roots := startProxiedTLS(t, served)
 	p.account("crm", map[string]any{"api_base_url": p.api.URL}, wire.Credentials{})
 
-	conn, err := grpc.NewClient(strings.TrimPrefix(p.base, "https://"), grpc.WithTransportCredentials(credentials.NewClientTLSFromCert(roots, "")))
+	conn, err := grpc.NewClient(strings.TrimPrefix(p.URL, "https://"), grpc.WithTransportCredentials(credentials.NewClientTLSFromCert(roots, "")))
 	mustDo(t, err)
 	defer conn.Close()
 	ctx := metadata.AppendToOutgoingContext(t.Context(), "authorization", "Bearer "+p.key)

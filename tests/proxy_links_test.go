@@ -90,15 +90,15 @@ func follow(t *testing.T, c *http.Client, req *http.Request) string {
 func TestLinksAndRedirectsLeadToTheAPIThroughGrantd(t *testing.T) {
 	t.Parallel()
 	l := startLinkedAPI(t)
-	if got := follow(t, l.http, l.request("GET", "crm", "/link", nil)); got != "end" {
+	if got := follow(t, l.HTTP, l.request("GET", "crm", "/link", nil)); got != "end" {
 		t.Errorf("the last answer is %q", got)
 	}
 	_, found := l.ask(l.request("GET", "crm", "/body", nil))
-	if got := follow(t, l.http, l.request("GET", "crm", "/"+found, nil)); got != "end" {
+	if got := follow(t, l.HTTP, l.request("GET", "crm", "/"+found, nil)); got != "end" {
 		t.Errorf("%s from a body leads to %q", found, got)
 	}
 	// The Go client has an address of its own for each request.
-	grants, err := client.New(l.base, wire.Secret(l.key), client.Options{})
+	grants, err := client.New(l.URL, wire.Secret(l.key), client.Options{})
 	mustDo(t, err)
 	for _, address := range []string{"/link", l.api.URL + "/v1/link"} {
 		req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, address, nil)
@@ -115,7 +115,7 @@ func TestLinksBeginWithTheCallersAddress(t *testing.T) {
 	t.Parallel()
 	l := startLinkedAPI(t, "GRANTD_HTTP_PUBLIC_URL=https://grants.example.com/oauth", "GRANTD_HTTP_TRUSTED_PROXIES=127.0.0.1")
 	for _, tc := range []struct{ host, protocol, forwardedHost, want string }{
-		{"", "", "", l.base},
+		{"", "", "", l.URL},
 		{"grants.internal:8420", "", "", "http://grants.internal:8420"},
 		{"grants.internal", "https", "", "https://grants.internal"},
 		{"grants.internal", "https,http", "", "https://grants.internal"},

@@ -20,7 +20,6 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"testing"
 
 	"github.com/grantd/grantd/bench/strict"
@@ -43,7 +42,7 @@ func startProxied(t *testing.T, handler http.HandlerFunc, env ...string) *proxie
 	provider, idp := stricttest.Serve(t, strict.Options{})
 	api := httptest.NewServer(handler)
 	t.Cleanup(api.Close)
-	return &proxied{startBuild(t, checked, env...), provider, api, idp}
+	return &proxied{startBuild(t, checked(t), env...), provider, api, idp}
 }
 
 // account creates an integration with more settings, and an account of it with the same
@@ -74,7 +73,7 @@ func (p *proxied) account(name string, settings map[string]any, c wire.Credentia
 // request returns a request to an account's API.
 func (p *proxied) request(method, account, path string, body io.Reader) *http.Request {
 	p.t.Helper()
-	req, err := http.NewRequestWithContext(p.t.Context(), method, p.base+"/v1/proxy/acme/"+account+path, body)
+	req, err := http.NewRequestWithContext(p.t.Context(), method, p.URL+"/v1/proxy/acme/"+account+path, body)
 	mustDo(p.t, err)
 	req.Header.Set("Authorization", "Bearer "+p.key)
 	return req
@@ -83,7 +82,7 @@ func (p *proxied) request(method, account, path string, body io.Reader) *http.Re
 // ask sends a request and reads the answer.
 func (p *proxied) ask(req *http.Request) (*http.Response, string) {
 	p.t.Helper()
-	res, err := p.http.Do(req)
+	res, err := p.HTTP.Do(req)
 	mustDo(p.t, err)
 	defer res.Body.Close()
 	body, err := io.ReadAll(res.Body)
@@ -134,9 +133,9 @@ func TestProxyPassesOnWhatIsMeantForTheAPI(t *testing.T) {
 	if fmt.Sprint(got.Header) != fmt.Sprint(want) {
 		t.Errorf("headers %v, want %v", got.Header, want)
 	}
-	mustDo(t, p.proc.Stop(syscall.SIGTERM)) // so that the node writes everything
+	mustDo(t, p.Stop()) // so that the node writes everything
 	var logged string
-	for line := range strings.Lines(p.proc.Output()) {
+	for line := range strings.Lines(p.Process().Output()) {
 		if strings.Contains(line, `"route":"/v1/proxy/{tenant}/{account}/{path...}"`) {
 			logged = line
 		}
@@ -207,7 +206,7 @@ func TestProxyPutsTheCredentialWhereTheAPIWantsIt(t *testing.T) {
 			t.Errorf("%s: the git server got %s", name, got)
 		}
 		link := res.Header.Get("Link")
-		if strings.Contains(link, "-of-acme") || tc.with.Type == wire.TypeBasic && link != "<"+p.base+"/v1/proxy/acme/basic/a?api_key=mine&b=1>; rel=next" {
+		if strings.Contains(link, "-of-acme") || tc.with.Type == wire.TypeBasic && link != "<"+p.URL+"/v1/proxy/acme/basic/a?api_key=mine&b=1>; rel=next" {
 			t.Errorf("%s: the answer has the header %s", name, link)
 		}
 	}
@@ -335,8 +334,8 @@ func TestProxyFollowsVariablesAndFacts(t *testing.T) {
 // wroteNowhere fails the test if one of the texts is in a file or the log of grantd.
 func (g *grantd) wroteNowhere(texts ...string) {
 	g.t.Helper()
-	written := map[string][]byte{"the log": []byte(g.proc.Output())}
-	mustDo(g.t, filepath.WalkDir(g.dir, func(path string, d fs.DirEntry, err error) error {
+	written := map[string][]byte{"the log": []byte(g.Process().Output())}
+	mustDo(g.t, filepath.WalkDir(g.Dir, func(path string, d fs.DirEntry, err error) error {
 		if err == nil && d.Type().IsRegular() {
 			written[path], err = os.ReadFile(path)
 		}
@@ -376,7 +375,7 @@ func TestAThousandRefusedRequestsCauseOneRefresh(t *testing.T) {
 	for i := range 1000 {
 		all.Go(func() {
 			body := fmt.Sprint("request ", i)
-			res, err := p.http.Do(p.request("POST", "crm", "/x", strings.NewReader(body)))
+			res, err := p.HTTP.Do(p.request("POST", "crm", "/x", strings.NewReader(body)))
 			if err != nil {
 				t.Error(err)
 				return
@@ -438,7 +437,7 @@ func (e *eventStream) heard(p *proxied, path string) {
 	p.t.Helper()
 	ctx, leave := context.WithCancel(p.t.Context())
 	defer leave()
-	res, err := p.http.Do(p.request("GET", "crm", path, nil).WithContext(ctx))
+	res, err := p.HTTP.Do(p.request("GET", "crm", path, nil).WithContext(ctx))
 	mustDo(p.t, err)
 	defer res.Body.Close()
 	event := make([]byte, 9)
@@ -471,7 +470,7 @@ func TestProxyStreamsBothWays(t *testing.T) {
 
 	in, out := io.Pipe()
 	go func() { _, _ = io.WriteString(out, "one\n") }()
-	res, err := p.http.Do(p.request("POST", "crm", "/upper", in))
+	res, err := p.HTTP.Do(p.request("POST", "crm", "/upper", in))
 	mustDo(t, err)
 	defer res.Body.Close()
 	lines := bufio.NewReader(res.Body)
@@ -505,7 +504,7 @@ func TestProxyUpgradesConnections(t *testing.T) {
 		_, _ = io.Copy(conn, rw)
 	})
 	p.account("crm", nil, wire.Credentials{})
-	conn, err := net.Dial("tcp", strings.TrimPrefix(p.base, "http://"))
+	conn, err := net.Dial("tcp", strings.TrimPrefix(p.URL, "http://"))
 	mustDo(t, err)
 	defer conn.Close()
 	req := p.request("GET", "crm", "/socket", nil)
@@ -565,7 +564,7 @@ func TestAPIsThatMisbehave(t *testing.T) {
 	private.Start()
 	defer private.Close()
 	p.account("private", map[string]any{"api_base_url": private.URL}, wire.Credentials{})
-	p.http.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	p.HTTP.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	for _, tc := range []struct {
 		account, path string
 		status        int
@@ -585,7 +584,7 @@ func TestAPIsThatMisbehave(t *testing.T) {
 			t.Errorf("%s%s: %d %v %s", tc.account, tc.path, res.StatusCode, res.Header, body)
 		}
 	}
-	res, err := p.http.Do(p.request("GET", "crm", "/reset", nil))
+	res, err := p.HTTP.Do(p.request("GET", "crm", "/reset", nil))
 	if err == nil {
 		_, err = io.ReadAll(res.Body)
 		_ = res.Body.Close()
@@ -609,7 +608,7 @@ func TestOneAccountCannotTakeAllRequests(t *testing.T) {
 	var slow sync.WaitGroup
 	for range 2 {
 		slow.Go(func() {
-			res, err := p.http.Do(p.request("GET", "crm", "/slow", nil))
+			res, err := p.HTTP.Do(p.request("GET", "crm", "/slow", nil))
 			if err != nil {
 				t.Error(err)
 				return
@@ -639,7 +638,7 @@ func TestGoClientCallsTheAPIThroughGrantd(t *testing.T) {
 		_, _ = fmt.Fprint(w, r.Method, r.RequestURI, r.Header.Get("Authorization") != "")
 	})
 	p.account("crm", nil, wire.Credentials{})
-	grants, err := client.New(p.base, wire.Secret(p.key), client.Options{})
+	grants, err := client.New(p.URL, wire.Secret(p.key), client.Options{})
 	mustDo(t, err)
 	api := &http.Client{Transport: grants.Proxy("acme/crm")}
 	res, err := api.Get(p.api.URL + "/v1/a%2Fb?q=1")
@@ -677,7 +676,7 @@ func TestCommandFollowsThePagesOfAnAPI(t *testing.T) {
 	for path, want := range map[string]string{
 		"/contacts": "GET limit=1\nGET page=2&limit=1\nGET page=3&limit=1\n", "/round": "GET limit=1\n", p.api.URL + "/v1/round": "GET limit=1\n",
 	} {
-		cmd := exec.CommandContext(t.Context(), grantdBinary(t), "call", "acme/crm", path, "--method", "GET", "--field", "limit=1", "--paginate", "--addr", strings.TrimPrefix(p.base, "http://"))
+		cmd := exec.CommandContext(t.Context(), grantdBinary(t), "call", "acme/crm", path, "--method", "GET", "--field", "limit=1", "--paginate", "--addr", strings.TrimPrefix(p.URL, "http://"))
 		cmd.Env = append(os.Environ(), "GRANTD_KEY="+p.key)
 		if out, err := cmd.CombinedOutput(); err != nil || string(out) != want {
 			t.Errorf("%s: %v: %s, want %s", path, err, out, want)
@@ -695,7 +694,7 @@ func TestTheNextRequestBeginsAfterTheBody(t *testing.T) {
 	inner := "GET /livez HTTP/1.1\r\nHost: grantd\r\n\r\n"
 	for account, status := range map[string]int{"crm": http.StatusTeapot, "nobody": http.StatusNotFound} {
 		for _, size := range []int{1 << 10, 100 << 10, 3 << 20} {
-			conn, err := net.Dial("tcp", strings.TrimPrefix(p.base, "http://"))
+			conn, err := net.Dial("tcp", strings.TrimPrefix(p.URL, "http://"))
 			mustDo(t, err)
 			var sent sync.WaitGroup
 			sent.Go(func() {

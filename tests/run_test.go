@@ -56,7 +56,7 @@ func newRunner(t *testing.T, handler http.HandlerFunc) *runner {
 	r.account("crm", map[string]any{"api_base_url": at("localhost", api) + "/v1", "api_base_urls": []string{at("0.0.0.0", api) + "/v1"}}, wire.Credentials{})
 	r.env = []string{
 		"PATH=" + os.Getenv("PATH"), "HOME=" + t.TempDir(), "TMPDIR=" + r.tmp, "SSL_CERT_FILE=" + roots, "NODE_EXTRA_CA_CERTS=" + roots, "NO_PROXY=localhost,0.0.0.0",
-		"GRANTD_ADDR=" + r.base, "GRANTD_KEY=" + r.proxyKey("acme/crm"),
+		"GRANTD_ADDR=" + r.URL, "GRANTD_KEY=" + r.proxyKey("acme/crm"),
 		"GORACE=atexit_sleep_ms=0", "NPM_CONFIG_GLOBALCONFIG=/dev/null", // it may name other certificates
 	}
 	return r
@@ -176,9 +176,9 @@ func TestUnmodifiedProgramsCallAnAPI(t *testing.T) {
 		t.Errorf("the program's environment is %s", got)
 	}
 	peek := r.command("sh", "-c", "cat /proc/$PPID/environ")
-	peek.Env = []string{"PATH=" + os.Getenv("PATH"), "GRANTD_ADDR=" + r.base, "GRANTD_KEY=" + r.key}
+	peek.Env = []string{"PATH=" + os.Getenv("PATH"), "GRANTD_ADDR=" + r.URL, "GRANTD_KEY=" + r.key}
 	if os.Getuid() == 0 { // root may read it
-		mustDo(t, os.Chmod(released.dir, 0o755))
+		peek.Path = process.PublicCopy(t, peek.Path)
 		peek.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: 65534, Gid: 65534}}
 	}
 	if out, err := peek.CombinedOutput(); runtime.GOOS == "linux" && (err == nil || !strings.Contains(string(out), "Permission denied")) {
@@ -515,7 +515,7 @@ func TestTheUsersOwnProxyIsUsed(t *testing.T) {
 		out, _ := cmd.CombinedOutput()
 		return string(out)
 	}
-	inner := []string{"env", "GRANTD_KEY=" + r.key, "GRANTD_ADDR=" + r.base, grantdBinary(t), "run", "--account", "acme/inner", "curl", "-sS", at("localhost", r.api), at("0.0.0.0", r.api)}
+	inner := []string{"env", "GRANTD_KEY=" + r.key, "GRANTD_ADDR=" + r.URL, grantdBinary(t), "run", "--account", "acme/inner", "curl", "-sS", at("localhost", r.api), at("0.0.0.0", r.api)}
 	if got, want := run(append([]string{"acme/outer"}, inner...)...), fmt.Sprintf("Bearer %s\nBearer %s\n", r.token("acme/inner"), r.token("acme/outer")); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}

@@ -58,7 +58,7 @@ func startProducts(t *testing.T, server http.Handler) *products {
 // that follows must contain want.
 func (p *products) enter(id string, form url.Values, want string) {
 	p.t.Helper()
-	if page, _ := p.visit(p.base+p.link(id), form); !strings.Contains(page, want) {
+	if page, _ := p.visit(p.URL+p.link(id), form); !strings.Contains(page, want) {
 		_, text, _ := strings.Cut(page, "<main")
 		p.t.Fatalf("%s: the page does not say %q: %s", id, want, text)
 	}

@@ -2,7 +2,6 @@ package tests
 
 import (
 	"net/http"
-	"syscall"
 	"testing"
 	"time"
 
@@ -27,13 +26,13 @@ func TestScopeReview(t *testing.T) {
 	for _, path := range []string{"/contacts/4711", "/contacts/4712", "/admin"} {
 		p.ask(p.request(http.MethodGet, "crm", path, nil))
 	}
-	if err := p.proc.Stop(syscall.SIGTERM); err != nil {
+	if err := p.Stop(); err != nil {
 		t.Fatal(err)
 	}
-	p.http.CloseIdleConnections()
+	p.HTTP.CloseIdleConnections()
 	p.start()
 
-	c, err := client.New(p.base, wire.Secret(p.key), client.Options{})
+	c, err := client.New(p.URL, wire.Secret(p.key), client.Options{})
 	mustDo(t, err)
 	pages := 0
 	review, err := c.ReviewScopes(t.Context(), "", func(int) { pages++ })

@@ -32,7 +32,7 @@ func TestAVolumeWithoutPermissions(t *testing.T) {
 	})
 	g := startGrantd(t, "GRANTD_NODE_DATA_DIR="+filepath.Join(volume, "data"))
 	g.killAndRestart()
-	if log := g.proc.Output(); !strings.Contains(log, "every user who can reach") {
+	if log := g.Process().Output(); !strings.Contains(log, "every user who can reach") {
 		t.Errorf("the log does not warn:\n%s", log)
 	}
 	if out, err := g.run("status"); err != nil {

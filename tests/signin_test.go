@@ -42,8 +42,8 @@ func TestPeopleSignInAtARealIssuer(t *testing.T) {
 			"visitor":  {"email": "lead@example.com", "email_verified": false, "groups": []string{"staff"}},
 		},
 	})
-	app, config := issuer.App(authserver.Basic), filepath.Join(g.dir, "grantd.yaml")
-	mustDo(t, os.WriteFile(filepath.Join(g.dir, "signin.secret"), []byte(app.Secret.Reveal()+"\n"), 0o600))
+	app, config := issuer.App(authserver.Basic), filepath.Join(g.Dir, "grantd.yaml")
+	mustDo(t, os.WriteFile(filepath.Join(g.Dir, "signin.secret"), []byte(app.Secret.Reveal()+"\n"), 0o600))
 	rewrite(t, config, func(s string) string {
 		return s + fmt.Sprintf(`signin:
   issuer: %s
@@ -89,8 +89,8 @@ func TestPeopleSignInAtARealIssuer(t *testing.T) {
 	if page := g.page("/ui/signin/start", nil); !strings.Contains(page, "API keys still sign in") {
 		t.Errorf("a new sign-in shows %s", page)
 	}
-	direct := &http.Client{Transport: g.http.Transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
-	res, err := direct.PostForm(g.base+"/ui/signin", url.Values{"key": {g.key}})
+	direct := &http.Client{Transport: g.HTTP.Transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	res, err := direct.PostForm(g.URL+"/ui/signin", url.Values{"key": {g.key}})
 	mustDo(t, err)
 	res.Body.Close()
 	if len(res.Cookies()) != 1 || !strings.Contains(g.page("/ui/keys", res.Cookies()[0]), "sales-assistant") {
@@ -143,12 +143,12 @@ func (g *grantd) auditOf(query string) []wire.AuditEntry {
 // page returns a page of the dashboard. The cookie may be nil.
 func (g *grantd) page(path string, cookie *http.Cookie) string {
 	g.t.Helper()
-	req, err := http.NewRequestWithContext(g.t.Context(), http.MethodGet, g.base+path, nil)
+	req, err := http.NewRequestWithContext(g.t.Context(), http.MethodGet, g.URL+path, nil)
 	mustDo(g.t, err)
 	if cookie != nil {
 		req.AddCookie(cookie)
 	}
-	res, err := g.http.Do(req)
+	res, err := g.HTTP.Do(req)
 	mustDo(g.t, err)
 	defer res.Body.Close()
 	page, err := io.ReadAll(res.Body)
@@ -159,7 +159,7 @@ func (g *grantd) page(path string, cookie *http.Cookie) string {
 // hangUpUntil makes the node read its configuration again, and waits for the effect.
 func (g *grantd) hangUpUntil(what string, done func() bool) {
 	g.t.Helper()
-	mustDo(g.t, g.proc.Signal(syscall.SIGHUP))
+	mustDo(g.t, g.Signal(syscall.SIGHUP))
 	g.await(what, done)
 }
 

@@ -82,8 +82,8 @@ func TestASnapshotWithoutABucketEndsFewGrants(t *testing.T) {
 	if served < accounts-ended {
 		t.Errorf("%d valid tokens are served, and %d grants are alive", served, accounts-ended)
 	}
-	if held := g.metric(`grantd_integrations_held{integration="crm"}`); held != "1" {
-		t.Errorf("the metric is %q", held)
+	if held := g.metric(`grantd_integrations_held{integration="crm"}`); held != 1 {
+		t.Errorf("the metric is %v", held)
 	}
 	mustDo(t, says("still held", "integrations", "resume", "crm"))
 	mustDo(t, says("confirm with --yes", "integrations", "release", "crm"))

@@ -177,7 +177,7 @@ func against(t *testing.T, accessTTL time.Duration, test func(*testing.T, *grant
 	for _, kind := range authserver.Kinds() {
 		t.Run(string(kind), func(t *testing.T) {
 			t.Parallel()
-			test(t, startBuild(t, checked, env...), authserver.Start(t, kind, authserver.Options{AccessTTL: accessTTL}))
+			test(t, startBuild(t, checked(t), env...), authserver.Start(t, kind, authserver.Options{AccessTTL: accessTTL}))
 		})
 	}
 }

@@ -30,7 +30,7 @@ func TestTheServiceManagerIsTold(t *testing.T) {
 	await("READY=1")
 	await("WATCHDOG=1")
 	await("WATCHDOG=1")
-	mustDo(t, g.proc.Signal(syscall.SIGTERM))
+	mustDo(t, g.Signal(syscall.SIGTERM))
 	await("STOPPING=1")
-	<-g.proc.Ended() // a second signal would end it at once
+	<-g.Process().Ended() // a second signal would end it at once
 }

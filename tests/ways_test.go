@@ -168,13 +168,13 @@ func (c *customer) visit(address string, form url.Values) (page string, next *ur
 func (c *customer) link(way string) string {
 	var l wire.Link
 	c.must(http.MethodPost, "/v1/links", wire.NewLink{Tenant: "acme", Account: way, Integration: way}, &l)
-	return strings.TrimPrefix(l.URL.Reveal(), c.base)
+	return strings.TrimPrefix(l.URL.Reveal(), c.URL)
 }
 
 // follow does what a person does with a link, and reports whether the account is connected.
 func (c *customer) follow(way, link string) bool {
 	c.t.Helper()
-	page, next := c.visit(c.base+link, map[string]url.Values{
+	page, next := c.visit(c.URL+link, map[string]url.Values{
 		"values":       {"key": {"Key: “hush-values-0”"}, "app": {"export APP='hush-app'"}},
 		"client":       {"client_id": {"Client ID: theirs"}, "client_secret": {"hush-\r\nsecret"}},
 		"login":        {"password": {` "hush" now`}},
@@ -182,7 +182,7 @@ func (c *customer) follow(way, link string) bool {
 		"installation": {},
 	}[way])
 	if next != nil {
-		page, _ = c.visit(c.base+"/callback?installation_id=7&code=c&state="+next.Query().Get("state"), nil)
+		page, _ = c.visit(c.URL+"/callback?installation_id=7&code=c&state="+next.Query().Get("state"), nil)
 	}
 	if strings.Contains(page, "hush") {
 		c.t.Errorf("%s: a secret is on the page %s", way, page)
@@ -191,7 +191,7 @@ func (c *customer) follow(way, link string) bool {
 }
 
 func (c *customer) client() *client.Client {
-	api, err := client.New(c.base, wire.Secret(c.key), client.Options{HTTP: c.http})
+	api, err := client.New(c.URL, wire.Secret(c.key), client.Options{HTTP: c.HTTP})
 	mustDo(c.t, err)
 	return api
 }
@@ -274,19 +274,19 @@ func TestEachWayLivesAsAnAccount(t *testing.T) {
 	c.command("seal", "rotate", "--timeout", "1m")
 	c.works("with new keys")
 
-	c.command("backup", c.dir+"/all.grantd")
+	c.command("backup", c.Dir+"/all.grantd")
 	c.stopped()
 	data := c.dataDir()
 	mustDo(t, os.Mkdir(data+".new", 0o700))
 	c.copySecrets(data + ".new")
-	c.command("restore", c.dir+"/all.grantd", "--data", data+".new")
+	c.command("restore", c.Dir+"/all.grantd", "--data", data+".new")
 	mustDo(t, errors.Join(os.Rename(data, data+".old"), os.Rename(data+".new", data)))
 	c.start()
 	c.asksNothing("in a restored copy", links)
 	c.command("takeover")
 	c.works("after the takeover")
 
-	file := c.dir + "/accounts.age"
+	file := c.Dir + "/accounts.age"
 	c.command("export", "--identity", file+".key", file)
 	c.command("accounts", "hand-back", "--all", "--yes", "--identity", file+".key", file+".2")
 	c.asksNothing("while another system has the accounts", nil)
@@ -325,13 +325,13 @@ func (c *customer) crowds() {
 
 // programs uses the accounts with commands, and looks at them in the dashboard.
 func (c *customer) programs() {
-	c.visit(c.base+"/ui/signin", url.Values{"key": {c.key}})
+	c.visit(c.URL+"/ui/signin", url.Values{"key": {c.key}})
 	_, noCurl := exec.LookPath("curl")
 	for _, way := range ways {
 		if said := c.command("token", "acme/"+way); !strings.Contains(said, "hush-"+way) {
 			c.t.Errorf("grantd token prints %q for %s", said, way)
 		}
-		if page, _ := c.visit(c.base+"/ui/accounts/acme/"+way, nil); !strings.Contains(page, "acme/"+way) || strings.Contains(page, "hush") {
+		if page, _ := c.visit(c.URL+"/ui/accounts/acme/"+way, nil); !strings.Contains(page, "acme/"+way) || strings.Contains(page, "hush") {
 			c.t.Errorf("the dashboard shows %s as %s", way, page)
 		}
 		program, want := []string{"curl", "-sS", "--noproxy", "", c.at + "/" + way + "/api/me"}, `{"name":"Acme Inc."}`

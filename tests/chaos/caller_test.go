@@ -71,11 +71,8 @@ type load struct {
 func (l *load) either(ctx context.Context, rng *rand.Rand, fn func(ctx context.Context, api *client.Client) error) error {
 	var errs []error
 	for _, i := range rng.Perm(len(l.nodes))[:2] {
-		api, err := l.nodes[i].as(l.key)
-		if err != nil {
-			return err
-		}
-		err = func() error {
+		api := l.nodes[i].Client(l.key)
+		err := func() error {
 			ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
 			defer cancel()
 			return fn(ctx, api)

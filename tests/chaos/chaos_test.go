@@ -1,11 +1,12 @@
 package chaos
 
 import (
-	"math/rand/v2"
 	"os"
 	"slices"
 	"strconv"
 	"testing"
+
+	"github.com/grantd/grantd/tests/process"
 )
 
 // These environment variables say how much the tests run; see the Makefile.
@@ -32,7 +33,7 @@ func TestBrokenClusterKeepsItsPromises(t *testing.T) {
 			rounds = append(rounds, f)
 		}
 	}
-	breakAndJudge(t, seedOf(t), rounds...)
+	breakAndJudge(t, process.Seed(t, envSeed), rounds...)
 }
 
 func TestEveryFault(t *testing.T) {
@@ -43,23 +44,11 @@ func TestEveryFault(t *testing.T) {
 	var rows []row
 	for _, f := range faults() {
 		t.Run(f.name, func(t *testing.T) {
-			tr := breakAndJudge(t, seedOf(t), slices.Repeat([]fault{f}, runs)...)
+			tr := breakAndJudge(t, process.Seed(t, envSeed), slices.Repeat([]fault{f}, runs)...)
 			r := tr.row()
 			t.Logf("\n%s", table([]row{r}))
 			rows = append(rows, r)
 		})
 	}
 	t.Logf("\n%s", table(rows))
-}
-
-// seedOf returns the given seed of a trial, or a random one.
-func seedOf(t *testing.T) uint64 {
-	t.Helper()
-	given := os.Getenv(envSeed)
-	if given == "" {
-		return rand.Uint64()
-	}
-	seed, err := strconv.ParseUint(given, 10, 64)
-	must(t, err)
-	return seed
 }

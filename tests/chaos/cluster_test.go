@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -79,26 +78,17 @@ type cluster struct {
 func newCluster(t *testing.T, seed uint64, smallDisks bool) *cluster {
 	t.Helper()
 	w := newNetwork(t, nodeNames()) // first, because it may skip the test
-	must(t, process.DependsOn("../.."))
 	c := &cluster{dir: t.TempDir(), net: w}
-	binary := filepath.Join(c.dir, "grantd")
-	must(t, process.Build("../..", "./cmd/grantd", binary, "-tags", "failpoints"))
 	c.provider = newProvider(t, w, c.dir, seed)
 	c.secrets(t)
 	for _, name := range w.nodes {
-		n := &node{name: name, space: w.space(name), addr: w.addr(name), binary: binary, env: []string{"SSL_CERT_FILE=" + c.provider.ca}, dir: filepath.Join(c.dir, name), http: &http.Client{
-			Transport: &http.Transport{MaxIdleConnsPerHost: 128, IdleConnTimeout: time.Minute}, Timeout: startTimeout,
-		}}
+		n := &node{Grantd: process.NewGrantd(t, name, process.FollowEveryReport, "SSL_CERT_FILE="+c.provider.ca), name: name, space: w.space(name), addr: w.addr(name)}
 		must(t, os.MkdirAll(n.control(""), 0o700))
 		if smallDisks {
 			mountSmall(t, n.dataDir(), w.space(name))
 		}
-		must(t, os.WriteFile(filepath.Join(n.dir, "grantd.yaml"), []byte(c.configuration(n)), 0o600))
-		var err error
-		n.log, err = os.Create(filepath.Join(n.dir, "log"))
-		must(t, err)
+		n.Configure(c.configuration(n))
 		c.nodes = append(c.nodes, n)
-		t.Cleanup(func() { n.end(t) })
 	}
 	must(t, c.start(t.Context(), c.nodes...))
 	c.register(t)
@@ -109,7 +99,7 @@ func newCluster(t *testing.T, seed uint64, smallDisks bool) *cluster {
 // data.
 func (c *cluster) secrets(t *testing.T) {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), "go", append([]string{"run", "../../scripts/certs", "--dir", c.path("certs"), "node"}, c.net.nodes...)...)
+	cmd := exec.CommandContext(t.Context(), process.Binary(t, "./scripts/certs"), append([]string{"--dir", c.path("certs"), "node"}, c.net.nodes...)...)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("certificates: %v\n%s", err, out)
 	}
@@ -138,19 +128,7 @@ func (c *cluster) configuration(n *node) string {
 }
 
 // dataDir returns the folder with everything that the node stores.
-func (n *node) dataDir() string { return filepath.Join(n.dir, "data") }
-
-// end stops the node at the end of the test.
-func (n *node) end(t *testing.T) {
-	if p, _ := n.process(); p != nil {
-		_ = p.Stop(syscall.SIGCONT, os.Kill)
-		if t.Failed() {
-			t.Logf("the end of the log of %s:\n%s", n.name, p.Output())
-		}
-	}
-	n.http.CloseIdleConnections()
-	must(t, n.log.Close())
-}
+func (n *node) dataDir() string { return filepath.Join(n.Dir, "data") }
 
 // smallDisk is the size of a disk that can be filled.
 const smallDisk = "size=200m"
@@ -183,8 +161,7 @@ func (c *cluster) start(ctx context.Context, nodes ...*node) error {
 func (c *cluster) register(t *testing.T) {
 	t.Helper()
 	c.steady(t)
-	admin, err := c.nodes[0].as(c.admin)
-	must(t, err)
+	admin := c.nodes[0].Client(c.admin)
 	for _, known := range clients() {
 		settings := map[string]any{"token_url": c.provider.url + "/token", "refresh_rotation": "rotating"}
 		if known.Grace > 0 {
@@ -192,21 +169,22 @@ func (c *cluster) register(t *testing.T) {
 		}
 		encoded := map[string]json.RawMessage{}
 		for name, v := range settings {
-			encoded[name], err = json.Marshal(v)
+			text, err := json.Marshal(v)
 			must(t, err)
+			encoded[name] = text
 		}
-		eventually(t, steadyTimeout, "an integration", func() error {
+		must(t, process.DespiteElections(func() error {
 			_, err := admin.PutIntegration(t.Context(), known.ID, wire.NewIntegration{
 				Provider: wire.ProviderCustom, ClientID: known.ID, ClientSecret: wire.Secret(known.Secret.Reveal()), Settings: encoded,
 			})
 			return err
-		})
+		}))
 	}
-	eventually(t, steadyTimeout, "a key", func() error {
+	must(t, process.DespiteElections(func() error {
 		key, err := admin.CreateKey(t.Context(), wire.NewKey{Tenant: tenant, Permissions: []string{wire.PermTokensRead, wire.PermAccountsRead, wire.PermAccountsWrite}})
 		c.callers = key.Secret
 		return err
-	})
+	}))
 }
 
 // steady waits until all nodes serve, each owns its share of the shards, and all agree
@@ -215,7 +193,7 @@ func (c *cluster) steady(t *testing.T) {
 	t.Helper()
 	eventually(t, steadyTimeout, "a steady cluster", func() error {
 		for _, n := range c.nodes {
-			if !n.runs() {
+			if !n.Running() {
 				t.Fatalf("%s ended, and nothing was done to it that explains it", n.name)
 			}
 		}
@@ -247,13 +225,10 @@ func (c *cluster) steady(t *testing.T) {
 func (c *cluster) owners(ctx context.Context, n *node) ([]string, error) {
 	ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
 	defer cancel()
-	if err := n.ready(ctx); err != nil {
+	if err := n.Ready(ctx); err != nil {
 		return nil, err
 	}
-	api, err := n.as(c.admin)
-	if err != nil {
-		return nil, err
-	}
+	api := n.Client(c.admin)
 	seen, err := api.Cluster(ctx)
 	if err != nil {
 		return nil, err

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -14,13 +15,7 @@ import (
 // values that were read last.
 type counts struct {
 	mu   sync.Mutex
-	last map[lifeOf]map[string]float64
-}
-
-// lifeOf is one process of a node.
-type lifeOf struct {
-	node string
-	life int
+	last map[*process.Process]map[string]float64
 }
 
 // scrapeTime is how often the counters are read.
@@ -47,17 +42,17 @@ func (c *counts) scrape(ctx context.Context, nodes []*node, admin wire.Secret) {
 		all.Go(func() {
 			ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
 			defer cancel()
-			_, life := n.process()
-			found, err := n.metrics(ctx, admin)
-			if _, now := n.process(); err != nil || now != life {
+			life := n.Process()
+			found, err := n.Metrics(ctx, admin)
+			if err != nil || n.Process() != life {
 				return
 			}
 			c.mu.Lock()
 			defer c.mu.Unlock()
 			if c.last == nil {
-				c.last = map[lifeOf]map[string]float64{}
+				c.last = map[*process.Process]map[string]float64{}
 			}
-			c.last[lifeOf{n.name, life}] = found
+			c.last[life] = found
 		})
 	}
 	all.Wait()

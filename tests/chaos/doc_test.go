@@ -15,7 +15,6 @@
 package chaos
 
 import (
-	"os"
 	"testing"
 
 	"go.uber.org/goleak"
@@ -23,5 +22,5 @@ import (
 
 func TestMain(m *testing.M) {
 	isolate()
-	goleak.VerifyTestMain(m, goleak.Cleanup(func(code int) { os.Exit(code) }))
+	goleak.VerifyTestMain(m)
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/actors"
+	"github.com/grantd/grantd/tests/process"
 )
 
 // fault is a way to break a cluster and to repair it.
@@ -122,14 +123,14 @@ func (r *round) killAt(spec string) error {
 	if err := r.victim.tell("kill", spec); err != nil {
 		return err
 	}
-	if err := r.awaitDeath(); !wasKilled(err) {
+	if err := r.awaitDeath(); !process.WasKilled(err) {
 		return fmt.Errorf("%s was to be killed at %s: %w", r.victim.name, spec, err)
 	}
 	return r.revive()
 }
 
 func (r *round) killed() error {
-	if err := errors.Join(r.pass(r.between(0, time.Second)), r.victim.kill()); err != nil {
+	if err := errors.Join(r.pass(r.between(0, time.Second)), r.victim.Kill()); err != nil {
 		return err
 	}
 	r.trouble(r.victim, true)
@@ -139,10 +140,10 @@ func (r *round) killed() error {
 func (r *round) killAll() error {
 	var errs []error
 	for _, n := range r.nodes {
-		errs = append(errs, n.signal(syscall.SIGKILL)) // signal all nodes before waiting for the first
+		errs = append(errs, n.Signal(syscall.SIGKILL)) // signal all nodes before waiting for the first
 	}
 	for _, n := range r.nodes {
-		errs = append(errs, n.kill())
+		errs = append(errs, n.Kill())
 		r.trouble(n, true)
 	}
 	for _, n := range r.nodes {
@@ -173,7 +174,7 @@ func (r *round) unplug() error {
 }
 
 func (r *round) pause() error {
-	err := errors.Join(r.victim.signal(syscall.SIGSTOP), r.pass(r.between(shortest, longest)), r.victim.signal(syscall.SIGCONT))
+	err := errors.Join(r.victim.Signal(syscall.SIGSTOP), r.pass(r.between(shortest, longest)), r.victim.Signal(syscall.SIGCONT))
 	r.trouble(r.victim, false)
 	return err
 }
@@ -221,7 +222,7 @@ func (r *round) diskFault(how, reason string) error {
 // ended waits until the victim has ended by itself, and checks that it logged the reason.
 func (r *round) ended(reason string) error {
 	err := r.awaitDeath()
-	proc, _ := r.victim.process()
+	proc := r.victim.Process()
 	if exitStatus(err) != 1 || !saysWhy(proc.Output(), reason) {
 		return fmt.Errorf("%s was to end with status 1 and the reason %q, and ended: %w", r.victim.name, reason, err)
 	}

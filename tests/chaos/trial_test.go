@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
@@ -53,7 +52,6 @@ const roundTimeout = 3 * time.Minute
 // breakAndJudge runs a trial with one fault after the other.
 func breakAndJudge(t *testing.T, seed uint64, rounds ...fault) *trial {
 	t.Helper()
-	t.Logf("CHAOS_SEED=%d", seed)
 	small := slices.ContainsFunc(rounds, func(f fault) bool { return f.smallDisks })
 	tr := &trial{cluster: newCluster(t, seed, small), t: t, rng: rand.New(rand.NewPCG(seed, 0)), kept: map[string]bool{}}
 	tr.accounts = newAccounts(tr.provider)
@@ -74,10 +72,9 @@ func breakAndJudge(t *testing.T, seed uint64, rounds ...fault) *trial {
 	tr.settle()
 	tr.counts.scrape(t.Context(), tr.nodes, tr.admin)
 	for _, n := range tr.nodes { // the last nodes to stop have no majority
-		n.http.CloseIdleConnections() // the node would wait for connections that were never used
-		p, _ := n.process()
-		if err := p.Stop(syscall.SIGTERM); err != nil {
-			t.Errorf("%s did not end well after SIGTERM: %v", n.name, err)
+		n.HTTP.CloseIdleConnections() // the node would wait for connections that were never used
+		if err := n.Stop(); err != nil {
+			t.Error(err)
 		}
 	}
 	tr.judge()

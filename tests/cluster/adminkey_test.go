@@ -24,7 +24,7 @@ func TestNodeWithoutAnAdminKeyFileKeepsTheKeyOfItsCluster(t *testing.T) {
 
 	made, err := os.ReadFile(c.path("admin.key"))
 	must(t, err)
-	_, err = n.as(wire.Secret(strings.TrimSpace(string(made)))).Cluster(t.Context())
+	_, err = n.Client(wire.Secret(strings.TrimSpace(string(made)))).Cluster(t.Context())
 	if e, ok := errors.AsType[*client.Error](err); !ok || e.Status != http.StatusUnauthorized {
 		t.Errorf("the key that the node has made is not refused: %v", err)
 	}

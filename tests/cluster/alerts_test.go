@@ -24,11 +24,10 @@ func TestEachFaultFiresItsAlert(t *testing.T) {
 	c := newCluster(t)
 	nodes := c.add("n1", "n2", "n3")
 	control := t.TempDir()
-	binary := faultyGrantd(t)
 	for _, n := range nodes {
-		n.binary, n.env = binary, []string{"GRANTD_TEST_SETTLE=1s"}
+		n.Env = []string{"GRANTD_TEST_SETTLE=1s"}
 	}
-	nodes[0].env = append(nodes[0].env, "GRANTD_TEST_CONTROL="+control)
+	nodes[0].Env = append(nodes[0].Env, "GRANTD_TEST_CONTROL="+control)
 	start(nodes...)
 	c.settled()
 	c.registerWith(map[string]string{"api_base_url": c.base})

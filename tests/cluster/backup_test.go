@@ -25,7 +25,7 @@ func TestClusterIsRestoredFromABackup(t *testing.T) {
 	file := c.path("backup.grantd")
 	run := func(args ...string) {
 		t.Helper()
-		cmd := exec.CommandContext(t.Context(), c.nodes[0].binary, args...)
+		cmd := exec.CommandContext(t.Context(), c.nodes[0].Binary, args...)
 		cmd.Env = append(os.Environ(), "GRANTD_KEY="+c.admin.Reveal(), "GRANTD_ADDR=http://"+c.nodes[1].http())
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("grantd %s: %v\n%s", args[0], err, out)
@@ -75,7 +75,7 @@ func (c *cluster) practise(file string) {
 	c.t.Helper()
 	spare := c.add("spare")[0]
 	spare.alone = true
-	out, err := exec.Command(spare.binary, "restore", file, "--data", spare.dataDir, "--kek", "file://"+spare.kek).CombinedOutput()
+	out, err := exec.Command(spare.Binary, "restore", file, "--data", spare.dataDir, "--kek", "file://"+spare.kek).CombinedOutput()
 	if err != nil || !strings.Contains(string(out), "grantd takeover") {
 		c.t.Fatalf("restore: %v\n%s", err, out)
 	}

@@ -52,6 +52,7 @@ type projected struct {
 // render renders the chart with values.
 func render(t *testing.T, values string) *chart {
 	t.Helper()
+	must(t, process.DependsOn("../../deploy/helm"))
 	cmd := exec.CommandContext(t.Context(), process.Need(t, "helm"), "template", "grantd", "../../deploy/helm", "--values", "-")
 	cmd.Stdin = strings.NewReader(values)
 	out, err := cmd.Output()

@@ -23,7 +23,7 @@ import (
 	"github.com/grantd/grantd/bench/strict/stricttest"
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/envelope"
-	"github.com/grantd/grantd/internal/time/retry"
+	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -64,16 +64,8 @@ func newClusterOf(t *testing.T, accessTTL time.Duration) *cluster {
 	c.provider, c.base = stricttest.Serve(t, strict.Options{AccessTTL: accessTTL})
 	must(t, os.WriteFile(c.path("admin.key"), []byte(c.admin.Reveal()+"\n"), 0o600))
 	newKEK(t, c.path("kek.json"))
-	t.Cleanup(c.close)
+	t.Cleanup(c.searchLogs) // after the nodes were killed
 	return c
-}
-
-// readAdminKey reads the admin key that grantd cluster init has made.
-func (c *cluster) readAdminKey() {
-	c.t.Helper()
-	key, err := os.ReadFile(filepath.Join(c.certs, "admin.key"))
-	must(c.t, err)
-	c.admin = wire.Secret(strings.TrimSpace(string(key)))
 }
 
 func newKEK(t *testing.T, path string) {
@@ -86,30 +78,12 @@ func (c *cluster) path(parts ...string) string {
 	return filepath.Join(append([]string{c.dir}, parts...)...)
 }
 
-// close kills all nodes and searches their logs for secrets. If the test has failed, it
-// prints the end of the logs.
-func (c *cluster) close() {
-	c.http.CloseIdleConnections()
-	for _, n := range c.nodes {
-		if n.proc != nil {
-			n.kill()
-		}
-	}
-	c.searchLogs()
-	if c.t.Failed() {
-		for _, n := range c.nodes {
-			text := n.log.String()
-			c.t.Logf("the end of the log of %s (%s):\n%s", n.name, n.host, text[max(0, len(text)-12000):])
-		}
-	}
-}
-
 // searchLogs fails the test if a log contains a secret.
 func (c *cluster) searchLogs() {
 	c.t.Helper()
 	secrets := c.allSecrets()
 	for _, n := range c.nodes {
-		text := n.log.String()
+		text := n.Log.String()
 		for _, secret := range secrets {
 			if strings.Contains(text, secret) {
 				c.t.Errorf("the log of %s holds a secret that begins with %.9s", n.name, secret)
@@ -148,7 +122,7 @@ func newHost(t *testing.T) string {
 // makeCerts runs scripts/certs.
 func (c *cluster) makeCerts(dir string, args ...string) {
 	c.t.Helper()
-	cmd := exec.Command(program(c.t, "certs"), append([]string{"--dir", dir}, args...)...)
+	cmd := exec.Command(process.Binary(c.t, "./scripts/certs"), append([]string{"--dir", dir}, args...)...)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		c.t.Fatalf("certs %v: %v\n%s", args, err, out)
 	}
@@ -161,10 +135,8 @@ func (c *cluster) add(names ...string) []*node {
 	c.makeCerts(c.certs, append([]string{"node"}, names...)...)
 	first := len(c.nodes)
 	for _, name := range names {
-		n := &node{
-			c: c, name: name, host: newHost(c.t), binary: program(c.t, "grantd"),
-			shards: shards, kek: c.path("kek.json"), gossipKey: filepath.Join(c.certs, "gossip.key"), dataDir: c.path(name), log: &logbook{},
-		}
+		n := c.newNode(name)
+		n.shards, n.kek, n.gossipKey, n.dataDir = shards, c.path("kek.json"), filepath.Join(c.certs, "gossip.key"), c.path(name)
 		n.papers(c.certs, name)
 		c.nodes = append(c.nodes, n)
 	}
@@ -217,7 +189,7 @@ var errNotSettled = errors.New("the cluster is not settled")
 // running returns the nodes that run now.
 func (c *cluster) running() (list []*node) {
 	for _, n := range c.nodes {
-		if n.runs() {
+		if n.Running() {
 			list = append(list, n)
 		}
 	}
@@ -232,7 +204,7 @@ func (c *cluster) settled() {
 	nodes := c.running()
 	c.eventually("the cluster settles", func() error {
 		for _, n := range nodes {
-			if !n.runs() {
+			if !n.Running() {
 				c.t.Fatalf("%s has ended by itself", n.name)
 			}
 			if err := n.ready(); err != nil {
@@ -311,23 +283,10 @@ func (c *cluster) registerWith(more map[string]string) {
 
 func (c *cluster) putIntegration(id string, n wire.NewIntegration) {
 	c.t.Helper()
-	must(c.t, despiteElections(func() error {
+	must(c.t, process.DespiteElections(func() error {
 		_, err := c.running()[0].api().PutIntegration(c.t.Context(), id, n)
 		return err
 	}))
-}
-
-// despiteElections repeats a change while the cluster answers that it could not confirm it: on a busy
-// machine, a leader can lose its lease at any time. It is for what a test needs before it begins.
-func despiteElections(change func() error) error {
-	ctx, cancel := context.WithTimeout(context.Background(), startTimeout)
-	defer cancel()
-	for {
-		err := change()
-		if code := client.CodeOf(err); code != wire.CodeUnknownOutcome && code != wire.CodeNoQuorum || !retry.Sleep(ctx, 100*time.Millisecond) {
-			return err
-		}
-	}
 }
 
 // account is a connected account, and its grant at the provider.
@@ -356,7 +315,7 @@ func (c *cluster) connect(tenant string, count int) []account {
 				Type: wire.TypeOAuth2, AccessToken: wire.Secret(grant.AccessToken.Reveal()), RefreshToken: wire.Secret(grant.RefreshToken.Reveal()), ExpiresIn: &seconds,
 			}}
 			tries := 0
-			return despiteElections(func() error {
+			return process.DespiteElections(func() error {
 				_, err := nodes[i%len(nodes)].api().CreateAccount(c.t.Context(), n)
 				if tries++; tries > 1 && client.CodeOf(err) == wire.CodeAccountExists {
 					return nil // an earlier try has created it

@@ -30,6 +30,7 @@ func (s composeService) env() (env []string) {
 
 func readCompose(t *testing.T, file string) map[string]composeService {
 	t.Helper()
+	must(t, process.DependsOn("../../deploy/compose"))
 	out, err := exec.CommandContext(t.Context(), process.Need(t, "docker-compose"), "--file", file, "config", "--format", "json").Output()
 	must(t, err)
 	var project struct{ Services map[string]composeService }
@@ -48,11 +49,12 @@ func (c *cluster) addComposed(name string, service composeService, dns *nameServ
 			must(t, os.Rename(c.path("nodes", folder), box.path(v.Target)))
 		}
 	}
-	n := &node{c: c, name: name, binary: program(t, "grantd"), log: &logbook{}}
+	n := c.newNode(name)
+	n.Binary = process.PublicCopy(t, n.Binary)
 	n.run = func(...string) *exec.Cmd {
 		n.host = newHost(t)
 		dns.set(name, n.host)
-		return box.command(env, n.binary, "serve", "--config", "/etc/grantd/grantd.yaml") // the command of the image
+		return box.command(env, n.Binary, "serve", "--config", "/etc/grantd/grantd.yaml") // the command of the image
 	}
 	box.askNames(dns)
 	c.nodes = append(c.nodes, n)
@@ -66,16 +68,17 @@ func TestComposedNode(t *testing.T) {
 	image, err := os.ReadFile("../../deploy/package/container.yaml")
 	must(t, err)
 	box.replace("/etc/grantd/grantd.yaml", string(image))
-	n := &node{c: c, name: "n1", host: newHost(t), binary: program(t, "grantd"), log: &logbook{}}
+	n := c.newNode("n1")
+	n.Binary = process.PublicCopy(t, n.Binary)
 	n.run = func(...string) *exec.Cmd {
 		env := append(service.env(), "GRANTD_HTTP_LISTEN="+n.http(), "GRANTD_OUTGOING_ALLOW=127.0.0.1")
-		return box.command(env, "env", "-C", "/var/lib/grantd", n.binary, "serve", "--config", "/etc/grantd/grantd.yaml")
+		return box.command(env, "env", "-C", "/var/lib/grantd", n.Binary, "serve", "--config", "/etc/grantd/grantd.yaml")
 	}
 	c.nodes = []*node{n}
 	n.start()
 	c.eventually("the node is ready", n.ready)
 	c.certs = box.path("/var/lib/grantd")
-	c.readAdminKey()
+	c.admin = process.AdminKey(t, c.certs)
 	c.register()
 	accounts := c.connect("acme", 1)
 	n.stop()
@@ -84,7 +87,7 @@ func TestComposedNode(t *testing.T) {
 	box.replace("/etc/grantd/grantd.yaml", "log: {format: json}")
 	n.start()
 	c.eventually("the node has its account", func() error { _, err := n.api().Token(t.Context(), accounts[0].name, time.Second); return err })
-	status := box.command(append(service.env(), "GRANTD_HTTP_LISTEN="+n.http()), "env", "-C", "/var/lib/grantd", n.binary, "accounts", "list")
+	status := box.command(append(service.env(), "GRANTD_HTTP_LISTEN="+n.http()), "env", "-C", "/var/lib/grantd", n.Binary, "accounts", "list")
 	if out, err := status.CombinedOutput(); err != nil || !strings.Contains(string(out), "acme") {
 		t.Errorf("a command in the container: %v\n%s", err, out)
 	}
@@ -106,7 +109,7 @@ func TestComposedNodesBehindHAProxy(t *testing.T) {
 	c, dns := newClusterOf(t, time.Hour), startNameServer(t)
 	// The file says to run these commands first.
 	for _, args := range [][]string{
-		{program(t, "grantd"), "cluster", "init", "--nodes", "3", "--dir", c.path("nodes"), "--data", "/var/lib/grantd/data"},
+		{process.GrantdBinary(t), "cluster", "init", "--nodes", "3", "--dir", c.path("nodes"), "--data", "/var/lib/grantd/data"},
 		{"chown", "-R", "65532:65532", c.path("nodes")},
 	} {
 		if out, err := exec.CommandContext(t.Context(), args[0], args[1:]...).CombinedOutput(); err != nil {
@@ -114,12 +117,12 @@ func TestComposedNodesBehindHAProxy(t *testing.T) {
 		}
 	}
 	c.certs = c.path("nodes", "shared")
-	c.readAdminKey()
+	c.admin = process.AdminKey(t, c.certs)
 	for _, name := range []string{"n1", "n2", "n3"} {
 		c.addComposed(name, services[name], dns)
 	}
 
-	box, host, log := newContainer(t), newHost(t), &logbook{}
+	box, host, log := newContainer(t), newHost(t), &process.Log{}
 	sample, err := os.ReadFile(services["balancer"].Volumes[0].Source)
 	must(t, err)
 	must(t, os.WriteFile(box.path("/etc/haproxy.cfg"), []byte(strings.Replace(string(sample), "bind :8420", "bind "+host+":8420", 1)), 0o644))
@@ -154,13 +157,13 @@ func TestComposedNodesBehindHAProxy(t *testing.T) {
 	first := c.nodes[0]
 	first.stop()
 	l.passes(50)
-	mark := first.log.mark()
+	mark := first.Log.Mark()
 	first.start()
 	c.eventually("the balancer finds the new address", func() error {
 		if _, err := api.CreateKey(t.Context(), wire.NewKey{Tenant: "acme", Permissions: []string{wire.PermTokensRead}}); err != nil {
 			return err
 		}
-		if first.log.count(mark, "msg=request", "/v1/keys") == 0 {
+		if first.Log.Count(mark, "msg=request", "/v1/keys") == 0 {
 			return errors.New("another node has answered")
 		}
 		return nil

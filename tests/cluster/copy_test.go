@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/grantd/grantd/tests/process"
 )
 
 // TestRefusedCopyLeavesOnlyByARestore follows the advice that a refused copy gives. The copy does not
@@ -20,7 +22,7 @@ func TestRefusedCopyLeavesOnlyByARestore(t *testing.T) {
 	original := c.nodes[2]
 	original.stop()
 	clone := *original
-	clone.host, clone.dataDir, clone.proc = newHost(t), c.path("copy"), nil
+	clone.host, clone.dataDir, clone.Grantd = newHost(t), c.path("copy"), process.NewGrantd(t, "the copy")
 	must(t, os.CopyFS(clone.dataDir, os.DirFS(original.dataDir)))
 	original.start()
 	c.settled()
@@ -39,11 +41,11 @@ func TestRefusedCopyLeavesOnlyByARestore(t *testing.T) {
 	c.checkGrants(t, accounts)
 
 	restored := c.path("restored")
-	if out, err := exec.CommandContext(t.Context(), clone.binary, "restore", clone.dataDir, "--data", restored, "--kek", "file://"+clone.kek).CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(t.Context(), clone.Binary, "restore", clone.dataDir, "--data", restored, "--kek", "file://"+clone.kek).CombinedOutput(); err != nil {
 		t.Fatalf("restore: %v\n%s", err, out)
 	}
 	clone.dataDir, clone.alone = restored, true
 	clone.start()
-	defer clone.kill()
+	c.nodes = append(c.nodes, &clone) // so that its log is searched for secrets
 	c.eventually("the restored copy is ready", clone.ready)
 }

@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -83,7 +84,7 @@ func TestNodeThatDoesNotFitIsRefused(t *testing.T) {
 	must(t, os.RemoveAll(lost.dataDir))
 
 	closed := []string{"node n4 was removed from the cluster for good", "give it a new name and a new data directory"}
-	if said := removed.refused().why(); !hasAll(said, closed...) {
+	if said := removed.refused().why(); slices.ContainsFunc(closed, func(words string) bool { return !strings.Contains(said, words) }) {
 		t.Errorf("with its data: %s", said)
 	}
 	must(t, os.RemoveAll(removed.dataDir)) // half of what the message told the person to do
@@ -112,7 +113,7 @@ func TestNodeThatDoesNotFitIsRefused(t *testing.T) {
 	// A node that cannot gossip reaches no other node, so no node can refuse it.
 	deaf.says(0, "no other node found yet")
 	deaf.says(0, "gossip", "key")
-	if !deaf.runs() {
+	if !deaf.Running() {
 		t.Error("the node with another gossip key does not wait")
 	}
 	deaf.stop()

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"net"
 	"net/http"
 	"os"
@@ -17,6 +16,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/tests/process"
 )
 
 // podValues has short times, as the configuration of other tests. All pods are in one network, so each
@@ -47,17 +47,18 @@ func newStatefulSet(c *cluster) *statefulSet {
 	for i := range s.chart.replicas {
 		name := fmt.Sprint("grantd-", i)
 		names += "," + name
-		n := &node{c: c, name: name, host: newHost(t), binary: program(t, "grantd"), log: &logbook{}}
+		n := c.newNode(name)
+		n.Binary = process.PublicCopy(t, n.Binary)
 		p := &pod{node: n, called: name, chart: s.chart, box: newContainer(t), secret: c.path("cluster", "shared")}
 		n.run = p.command
 		s.pods, c.nodes = append(s.pods, p), append(c.nodes, n)
 	}
 	// The setup job runs this, and keeps the files in the secret.
-	if out, err := exec.CommandContext(t.Context(), program(t, "grantd"), "cluster", "init", "--nodes", names[1:], "--dir", c.path("cluster")).CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(t.Context(), process.GrantdBinary(t), "cluster", "init", "--nodes", names[1:], "--dir", c.path("cluster")).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	c.certs = c.path("cluster", "shared")
-	c.readAdminKey()
+	c.admin = process.AdminKey(t, c.certs)
 	return s
 }
 
@@ -78,6 +79,7 @@ func (s *statefulSet) create(p *pod) {
 type service struct {
 	mu    sync.Mutex
 	ready []string
+	dials int
 }
 
 func (s *service) set(addr string, ready bool) {
@@ -89,14 +91,15 @@ func (s *service) set(addr string, ready bool) {
 	}
 }
 
-// dial connects to a ready pod. A connection stays with its pod.
+// dial connects to the ready pods in turn. A connection stays with its pod.
 func (s *service) dial(ctx context.Context, network, _ string) (net.Conn, error) {
 	s.mu.Lock()
 	if len(s.ready) == 0 {
 		s.mu.Unlock()
 		return nil, errors.New("no pod is ready")
 	}
-	addr := s.ready[rand.N(len(s.ready))]
+	s.dials++
+	addr := s.ready[s.dials%len(s.ready)]
 	s.mu.Unlock()
 	var d net.Dialer
 	return d.DialContext(ctx, network, addr)

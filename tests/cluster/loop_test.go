@@ -35,13 +35,14 @@ import (
 // its old id, and the job that waited continues.
 func TestDeadGrantIsToldMendedInABrowserAndTheJobGoesOn(t *testing.T) {
 	t.Parallel()
+	must(t, process.DependsOn("../browser"))
 	chromium := browser.Find(t, "../browser")
 	c := newCluster(t)
 	nodes := c.add("n1", "n2", "n3")
 	balancer := httptest.NewTLSServer(c.balance(nodes))
 	t.Cleanup(balancer.Close)
 	for _, n := range nodes {
-		n.env = []string{"GRANTD_HTTP_PUBLIC_URL=" + balancer.URL}
+		n.Env = []string{"GRANTD_HTTP_PUBLIC_URL=" + balancer.URL}
 	}
 	start(nodes...)
 	c.settled()
@@ -116,7 +117,7 @@ func TestDeadGrantIsToldMendedInABrowserAndTheJobGoesOn(t *testing.T) {
 func (c *cluster) balance(nodes []*node) http.Handler {
 	return &httputil.ReverseProxy{FlushInterval: -1, Rewrite: func(r *httputil.ProxyRequest) {
 		for _, n := range nodes {
-			if n.runs() {
+			if n.Running() {
 				r.SetURL(&url.URL{Scheme: "http", Host: n.http()})
 				return
 			}
@@ -269,15 +270,15 @@ func (r *receiver) check(t *testing.T) {
 // job is a running process of the example of a job that pauses.
 type job struct {
 	proc   *process.Process
-	output *logbook
+	output *process.Log
 }
 
 // startJob starts the job and returns when the job waits for the account's owner.
 func (c *cluster) startJob(t *testing.T, addr, target string) *job {
 	t.Helper()
 	key := c.newKey(wire.NewKey{Tenant: "acme", Permissions: []string{wire.PermTokensRead, wire.PermAccountsRead}})
-	j := &job{output: &logbook{}}
-	cmd := exec.Command(program(t, "pausingjob"), "-addr", addr, "-account", "acme/crm", target)
+	j := &job{output: &process.Log{}}
+	cmd := exec.Command(process.Binary(t, "./client/examples/pausingjob"), "-addr", addr, "-account", "acme/crm", target)
 	cmd.Env = append(os.Environ(), "GRANTD_KEY="+key.Reveal())
 	cmd.Stdout = j.output
 	ctx, cancel := context.WithTimeout(t.Context(), startTimeout)

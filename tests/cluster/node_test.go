@@ -2,10 +2,8 @@ package cluster
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -14,7 +12,6 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/wire"
 )
 
 const (
@@ -28,9 +25,9 @@ const (
 // life. Before a start, a test may set its fields to any value that a person could
 // configure by mistake.
 type node struct {
+	*process.Grantd
 	c          *cluster
 	name, host string
-	binary     string
 
 	alone         bool // without the cluster section in its configuration
 	join          []string
@@ -40,13 +37,17 @@ type node struct {
 	ca, cert, key string // files for the cluster's TLS
 	gossipKey     string
 	dataDir       string
-	more          string   // lines that are added to the configuration
-	env           []string // additional environment variables
+	more          string // lines that are added to the configuration
 	// run returns the command of the node, if that is not serve with the configuration of these fields.
 	run func(args ...string) *exec.Cmd
+}
 
-	log  *logbook
-	proc *process.Process // of the newest life; nil: there was none yet
+// newNode returns a node that has only a name and an address.
+func (c *cluster) newNode(name string) *node {
+	c.t.Helper()
+	n := &node{Grantd: process.NewGrantd(c.t, name), c: c, name: name, host: newHost(c.t)}
+	n.URL, n.HTTP = "http://"+n.http(), c.http
+	return n
 }
 
 func (n *node) gossip() string { return n.host + ":7946" }
@@ -96,12 +97,10 @@ func (n *node) command(args ...string) *exec.Cmd {
 	if n.run != nil {
 		return n.run(args...)
 	}
-	file := n.c.path(n.name + ".yaml")
-	must(n.c.t, os.WriteFile(file, []byte(n.configuration()), 0o600))
-	cmd := exec.Command(n.binary, append([]string{"serve", "--config", file}, args...)...)
-	cmd.Dir = n.c.dir
-	cmd.Env = append(os.Environ(), n.env...)
-	if n.binary == program(n.c.t, "grantd") {
+	n.Configure(n.configuration())
+	cmd := n.Command()
+	cmd.Args = append(cmd.Args, args...)
+	if n.Binary == process.GrantdBinary(n.c.t) {
 		cmd.Env = append(cmd.Env, process.FollowEveryReport)
 	}
 	return cmd
@@ -110,16 +109,8 @@ func (n *node) command(args ...string) *exec.Cmd {
 // start starts a new life of the node. The node may wait for others before it serves.
 func (n *node) start() {
 	n.c.t.Helper()
-	n.c.http.CloseIdleConnections()
-	cmd := n.command()
-	cmd.Stdout = n.log
-	ctx, cancel := context.WithTimeout(context.Background(), startTimeout)
-	defer cancel()
-	p, err := process.Start(ctx, cmd, func(string) (string, bool) { return "", true })
-	if err != nil {
-		n.c.t.Fatalf("%s: %v", n.name, err)
-	}
-	n.proc = p
+	cmd := n.command() // it may give the node a new address
+	must(n.c.t, n.Launch(n.c.t.Context(), cmd, n.http()))
 }
 
 // refusal is a node that should end by itself.
@@ -146,7 +137,7 @@ func (r *refusal) why() string {
 	late := time.AfterFunc(startTimeout, func() { _ = r.cmd.Process.Kill() })
 	defer late.Stop()
 	err := r.cmd.Wait()
-	_, _ = r.n.log.Write(r.errs.Bytes())
+	_, _ = r.n.Log.Write(r.errs.Bytes())
 	var exit *exec.ExitError
 	if !errors.As(err, &exit) || exit.ExitCode() != 1 {
 		t.Errorf("%s ended with %v, want exit status 1", r.n.name, err)
@@ -178,51 +169,28 @@ func (n *node) check() (status int, said string) {
 }
 
 // ready returns an error if the node should get no requests.
-func (n *node) ready() error {
-	res, err := n.c.http.Get("http://" + n.http() + "/readyz")
-	if err != nil {
-		return err
-	}
-	defer res.Body.Close()
-	if res.StatusCode != 200 {
-		return fmt.Errorf("%s: readyz is %d", n.name, res.StatusCode)
-	}
-	return nil
-}
-
-// runs reports whether the node's newest process is running.
-func (n *node) runs() bool {
-	if n.proc == nil {
-		return false
-	}
-	select {
-	case <-n.proc.Ended():
-		return false
-	default:
-		return true
-	}
-}
+func (n *node) ready() error { return n.Ready(n.c.t.Context()) }
 
 // stop sends SIGTERM. The node must then end with exit status 0.
 func (n *node) stop() {
 	n.c.t.Helper()
-	if err := n.proc.Stop(syscall.SIGTERM); err != nil {
-		n.c.t.Errorf("%s did not end well after SIGTERM: %v", n.name, err)
+	if err := n.Stop(); err != nil {
+		n.c.t.Error(err)
 	}
 }
 
 // kill kills the node, as kill -9 does.
-func (n *node) kill() { _ = n.proc.Stop(os.Kill) }
+func (n *node) kill() { _ = n.Kill() }
 
 // pause sends SIGSTOP, and resume sends SIGCONT.
-func (n *node) pause()  { must(n.c.t, n.proc.Signal(syscall.SIGSTOP)) }
-func (n *node) resume() { must(n.c.t, n.proc.Signal(syscall.SIGCONT)) }
+func (n *node) pause()  { must(n.c.t, n.Signal(syscall.SIGSTOP)) }
+func (n *node) resume() { must(n.c.t, n.Signal(syscall.SIGCONT)) }
 
 // says waits until the log has a line after the mark that contains all the words.
 func (n *node) says(from int, words ...string) {
 	n.c.t.Helper()
 	n.c.eventually(fmt.Sprintf("%s says %q", n.name, words), func() error {
-		if n.log.count(from, words...) == 0 {
+		if n.Log.Count(from, words...) == 0 {
 			return errors.New("it does not")
 		}
 		return nil
@@ -230,15 +198,7 @@ func (n *node) says(from int, words ...string) {
 }
 
 // api returns a client of the node's HTTP API with the admin key.
-func (n *node) api() *client.Client { return n.as(n.c.admin) }
-
-func (n *node) as(key wire.Secret) *client.Client {
-	api, err := client.New("http://"+n.http(), key, client.Options{HTTP: n.c.http})
-	if err != nil {
-		n.c.t.Fatal(err)
-	}
-	return api
-}
+func (n *node) api() *client.Client { return n.Client(n.c.admin) }
 
 // papers sets the certificate that the node presents.
 func (n *node) papers(dir, name string) {

@@ -28,7 +28,7 @@ type pod struct {
 func (p *pod) command(...string) *exec.Cmd {
 	p.c.t.Helper()
 	p.mount()
-	return p.box.command(append(p.env(), process.FollowEveryReport), p.binary, p.chart.container.Args...)
+	return p.box.command(append(p.env(), process.FollowEveryReport), p.Binary, p.chart.container.Args...)
 }
 
 func (p *pod) env() (env []string) {
@@ -48,7 +48,7 @@ func (p *pod) env() (env []string) {
 
 // exec runs a command in the pod, as kubectl exec does.
 func (p *pod) exec(args ...string) error {
-	if out, err := p.box.command(p.env(), p.binary, args...).CombinedOutput(); err != nil {
+	if out, err := p.box.command(p.env(), p.Binary, args...).CombinedOutput(); err != nil {
 		return fmt.Errorf("grantd %s: %w\n%s", strings.Join(args, " "), err, out)
 	}
 	return nil

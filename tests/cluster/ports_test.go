@@ -13,8 +13,6 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"regexp"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -47,7 +45,7 @@ func TestPortsStandStrangers(t *testing.T) {
 	before := make([]held, len(c.nodes))
 	marks := make([]int, len(c.nodes))
 	for i, n := range c.nodes {
-		before[i], marks[i] = n.held(t), n.log.mark()
+		before[i], marks[i] = n.held(t), n.Log.Mark()
 	}
 	a := &attack{t: t, c: c, host: newHost(t)}
 	rounds := 1
@@ -91,7 +89,7 @@ func TestPortsStandStrangers(t *testing.T) {
 			{"gossip", "not encrypted"},
 		} {
 			c.eventually(fmt.Sprintf("%s says %q", n.name, words), func() error {
-				if n.log.count(marks[i], words...) > 0 {
+				if n.Log.Count(marks[i], words...) > 0 {
 					return nil
 				}
 				// The limit of the log can have left the line out. It is caused again.
@@ -125,21 +123,13 @@ func (n *node) held(t *testing.T) held {
 // metric returns the value of a series, which is written with its labels.
 func (n *node) metric(t *testing.T, series string) int {
 	t.Helper()
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "http://"+n.http()+"/metrics", nil)
+	values, err := n.Metrics(t.Context(), n.c.admin)
 	must(t, err)
-	req.Header.Set("Authorization", "Bearer "+n.c.admin.Reveal())
-	res, err := n.c.http.Do(req)
-	must(t, err)
-	defer res.Body.Close()
-	text, err := io.ReadAll(res.Body)
-	must(t, err)
-	found := regexp.MustCompile(`(?m)^` + regexp.QuoteMeta(series) + ` (\d+)$`).FindSubmatch(text)
-	if found == nil {
+	value, ok := values[series]
+	if !ok {
 		t.Fatalf("%s: /metrics lacks %s", n.name, series)
 	}
-	value, err := strconv.Atoi(string(found[1]))
-	must(t, err)
-	return value
+	return int(value)
 }
 
 // attack is a client that can reach the ports. Its connections stay open until end.

@@ -26,7 +26,7 @@ func (c *cluster) practiseAsDocumented() {
 		t.Fatalf("the section has %d blocks; want one each to restore, to start and to look", len(blocks))
 	}
 	dir := t.TempDir()
-	must(t, os.Symlink(n.binary, filepath.Join(dir, "grantd")))
+	must(t, os.Symlink(n.Binary, filepath.Join(dir, "grantd")))
 	ours := strings.NewReplacer("grantd-data/kek.json", n.kek, "127.0.0.1:8520", process.FreeAddr(t), "grantd serve", "exec grantd serve")
 	command := func(block int) *exec.Cmd {
 		cmd := exec.Command("bash", "-ec", ours.Replace(blocks[block][1]))

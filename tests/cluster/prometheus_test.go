@@ -53,6 +53,7 @@ scrape_configs:
   - job_name: grantd
     static_configs: [{targets: [%s]}]
 `, strings.Join(targets, ", ")), 0o600))
+	must(c.t, process.DependsOn(prometheusFolder))
 	cmd := exec.Command(process.Need(c.t, "prometheus"), "--config.file="+c.path("prometheus.yml"), "--storage.tsdb.path="+c.path("tsdb"), "--web.listen-address=127.0.0.1:0")
 	listening := regexp.MustCompile(`msg="Listening on" address=(\S+)`)
 	ctx, cancel := context.WithTimeout(c.t.Context(), startTimeout)
@@ -171,6 +172,7 @@ func TestQueriesMatchTheBucketsOfEveryPrometheus(t *testing.T) {
 // TestRulesOfPrometheus runs the unit tests of the rules.
 func TestRulesOfPrometheus(t *testing.T) {
 	t.Parallel()
+	must(t, process.DependsOn(prometheusFolder))
 	out, err := exec.CommandContext(t.Context(), process.Need(t, "promtool"), "test", "rules", filepath.Join(prometheusFolder, "grantd.test.yml")).CombinedOutput()
 	if err != nil {
 		t.Fatalf("%v\n%s", err, out)

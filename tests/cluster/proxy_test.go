@@ -14,6 +14,7 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -148,7 +149,7 @@ func TestFollowersProxyWithTheirOwnTokens(t *testing.T) {
 
 	c.eventually("the followers hold read leases", followersAnswer)
 	var refreshed wire.Token
-	must(t, despiteElections(func() (err error) {
+	must(t, process.DespiteElections(func() (err error) {
 		if _, err = writer.Refresh(t.Context(), account, nil); err == nil {
 			refreshed, err = writer.Token(t.Context(), account, 0)
 		}
@@ -157,7 +158,7 @@ func TestFollowersProxyWithTheirOwnTokens(t *testing.T) {
 	c.eventually("all nodes use the new token", sendOnly("Bearer "+refreshed.AccessToken.Reveal(), succeeded))
 
 	c.eventually("the followers hold read leases again", followersAnswer)
-	must(t, despiteElections(func() error {
+	must(t, process.DespiteElections(func() error {
 		_, err := writer.Disconnect(t.Context(), account)
 		return err
 	}))

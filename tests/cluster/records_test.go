@@ -242,7 +242,7 @@ func (w write) apiKey(k wire.NewKey) (reader, error) {
 	k.Tenant, k.Permissions = w.tenant, []string{wire.PermAccountsRead, wire.PermProxy}
 	made, err := w.api.CreateKey(w.ctx, k)
 	return func(n *node) error {
-		_, err := n.as(made.Secret).Accounts(w.ctx, client.AccountFilter{Limit: 1})
+		_, err := n.Client(made.Secret).Accounts(w.ctx, client.AccountFilter{Limit: 1})
 		return err
 	}, err
 }

@@ -27,7 +27,7 @@ func TestCertificatesAndGossipKeyAreExchangedUnderLoad(t *testing.T) {
 	taken := func(words ...string) func() {
 		marks := make([]int, len(c.nodes))
 		for i, n := range c.nodes {
-			marks[i] = n.log.mark()
+			marks[i] = n.Log.Mark()
 		}
 		return func() {
 			for i, n := range c.nodes {
@@ -59,7 +59,7 @@ func TestCertificatesAndGossipKeyAreExchangedUnderLoad(t *testing.T) {
 		t.Fatal("nothing was exchanged")
 	}
 	for i, n := range c.nodes {
-		if n.log.count(0, "node is dead") > 0 {
+		if n.Log.Count(0, "node is dead") > 0 {
 			t.Errorf("%s has lost sight of another node", n.name)
 		}
 		(&attack{t: t, c: c}).refusedTLS(n, "the old certificate", papers{c.path("old"), "n2"}, alpnRPC)

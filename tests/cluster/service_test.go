@@ -6,6 +6,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/wire"
 	"github.com/grantd/grantd/wire/rpcpb"
 )
@@ -14,7 +15,7 @@ import (
 func (c *cluster) newKey(k wire.NewKey) wire.Secret {
 	c.t.Helper()
 	var secret wire.Secret
-	must(c.t, despiteElections(func() error {
+	must(c.t, process.DespiteElections(func() error {
 		made, err := c.running()[0].api().CreateKey(c.t.Context(), k)
 		secret = made.Secret
 		return err

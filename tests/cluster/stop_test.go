@@ -25,9 +25,9 @@ func TestNoRequestFailsWhenNodesAreStopped(t *testing.T) {
 	l := c.load(accounts, c.nodes, 16, unbegun)
 	l.passes(200)
 	for _, n := range c.nodes {
-		mark := n.log.mark()
+		mark := n.Log.Mark()
 		n.stop()
-		if moved := n.log.count(mark, `"msg":"placement"`, `"step":"transfer"`); moved < shards/len(c.nodes) {
+		if moved := n.Log.Count(mark, `"msg":"placement"`, `"step":"transfer"`); moved < shards/len(c.nodes) {
 			t.Errorf("%s handed over %d shards before it went, and owned %d", n.name, moved, shards/len(c.nodes))
 		}
 		l.passes(200)

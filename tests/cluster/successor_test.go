@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+
+	"github.com/grantd/grantd/tests/process"
 )
 
 // withGreetings is the released version whose nodes notice copies of themselves.
@@ -30,13 +32,13 @@ func TestLostNodesThatReturnEndNoGrant(t *testing.T) {
 		total, err = strconv.Atoi(given)
 		must(t, err)
 	}
-	before, now := grantdOf(t, withGreetings, "./cmd/grantd"), program(t, "grantd")
+	before, now := grantdOf(t, withGreetings, "./cmd/grantd"), process.GrantdBinary(t)
 	// Access tokens live long enough for the machine to refresh all accounts in that time.
 	ttl := accessTTL + time.Duration(total)*10*time.Millisecond
 	c := newClusterOf(t, ttl)
 	nodes := c.add("n1", "n2", "n3")
 	left, lost := nodes[0], nodes[1:]
-	left.binary, lost[0].binary = before, before
+	left.Binary, lost[0].Binary = before, before
 	start(nodes...)
 	c.settled()
 	c.register()
@@ -59,7 +61,7 @@ func TestLostNodesThatReturnEndNoGrant(t *testing.T) {
 	})
 	left.kill()
 
-	left.binary = now
+	left.Binary = now
 	fresh := c.path("restored")
 	if out, err := exec.CommandContext(t.Context(), now, "restore", left.dataDir, "--data", fresh, "--kek", "file://"+left.kek).CombinedOutput(); err != nil {
 		t.Fatalf("restore: %v\n%s", err, out)

@@ -19,7 +19,7 @@ func TestRepeatedTakeoverNamesOldNodesThatRun(t *testing.T) {
 	old, restored := c.nodes[:2], c.nodes[2]
 	run := func(status int, args ...string) string {
 		t.Helper()
-		cmd := exec.CommandContext(t.Context(), restored.binary, args...)
+		cmd := exec.CommandContext(t.Context(), restored.Binary, args...)
 		cmd.Env = append(os.Environ(), "GRANTD_KEY="+c.admin.Reveal(), "GRANTD_ADDR=http://"+restored.http())
 		out, err := cmd.CombinedOutput()
 		if cmd.ProcessState.ExitCode() != status {

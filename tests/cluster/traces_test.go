@@ -68,7 +68,7 @@ func (s *traces) take(w http.ResponseWriter, r *http.Request) {
 func (s *traces) configure(nodes []*node) {
 	for _, n := range nodes {
 		n.more += fmt.Sprintf("traces: {endpoint: %q}\n", s.url)
-		n.env = append(n.env, "OTEL_BSP_SCHEDULE_DELAY=50")
+		n.Env = append(n.Env, "OTEL_BSP_SCHEDULE_DELAY=50")
 	}
 }
 

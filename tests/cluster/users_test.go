@@ -55,7 +55,7 @@ func (m *mixed) checkUsersApart(u twoUsers) {
 		})
 		for n, want := range map[*node]wire.Code{n1: wire.CodeNotFound, n3: wire.CodeUnauthorized} {
 			m.eventually(fmt.Sprintf("%s answers Bob with %s", n.name, want), func() error {
-				_, err := n.as(u.key).Token(ctx, name, 0)
+				_, err := n.Client(u.key).Token(ctx, name, 0)
 				if err == nil {
 					m.t.Fatalf("%s gives Bob the token of %s", n.name, name)
 				}
@@ -67,7 +67,7 @@ func (m *mixed) checkUsersApart(u twoUsers) {
 		}
 	}
 	m.t.Logf("%d of Ann's %d accounts come without their user", withoutUser, len(u.accounts))
-	if list, _ := n1.as(u.key).Accounts(ctx, client.AccountFilter{}); len(list.Accounts) > 0 {
+	if list, _ := n1.Client(u.key).Accounts(ctx, client.AccountFilter{}); len(list.Accounts) > 0 {
 		m.t.Errorf("Bob lists %+v", list.Accounts)
 	}
 	for n, opens := range map[*node]bool{n1: true, n3: false} {

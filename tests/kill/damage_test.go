@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -36,20 +35,20 @@ func TestKilledNodeWithDamagedFiles(t *testing.T) {
 	}
 	tr := &trial{t: t, provider: newProvider(t, 1, time.Hour), node: newNode(t)}
 	n := tr.node
-	must(t, os.WriteFile(filepath.Join(n.dir, "grantd.yaml"), []byte(patientConfiguration), 0o600))
+	n.Configure(patientConfiguration)
 	must(t, tr.provider.SetFaults())
 	tr.setUp()
 
 	// At the end of the write-ahead log.
 	must(t, n.start(t.Context()))
 	tr.refreshAndKill()
-	if said := n.proc.Output(); strings.Contains(said, "acknowledged writes") {
+	if said := n.Process().Output(); strings.Contains(said, "acknowledged writes") {
 		t.Errorf("a kill is taken for damage:\n%s", said)
 	}
 	tr.damage("*.log", func(b []byte) []byte { return flip(b, len(b)-27<<10) })
 	must(t, n.start(t.Context()))
-	if said, err := os.ReadFile(n.log.Name()); err != nil || !bytes.Contains(said, []byte("acknowledged writes were discarded")) {
-		t.Errorf("the log does not say that data was discarded: %v", err)
+	if n.Log.Count(0, "acknowledged writes were discarded") == 0 {
+		t.Error("the log does not say that data was discarded")
 	}
 	if said, _ := tr.run("status"); !strings.Contains(said, "has lost acknowledged writes") || !strings.Contains(said, "damaged-log-") {
 		t.Errorf("status does not report the loss:\n%s", said)
@@ -71,20 +70,20 @@ func TestKilledNodeWithDamagedFiles(t *testing.T) {
 
 	// In a table. The start has put all data into one.
 	tr.restart()
-	must(t, n.proc.Stop(syscall.SIGTERM))
+	must(t, n.Stop())
 	tr.damage("*.sst", func(b []byte) []byte { return flip(b, 100) })
 	tr.salvage(".sst is damaged", "Changes ")
 }
 
 func (tr *trial) restart() {
 	tr.t.Helper()
-	must(tr.t, tr.node.proc.Stop(syscall.SIGTERM))
+	must(tr.t, tr.node.Stop())
 	must(tr.t, tr.node.start(tr.t.Context()))
 }
 
 // refreshAndKill gives each account a new grant, refreshes all twice, and kills the node.
 func (tr *trial) refreshAndKill() {
-	t, api := tr.t, tr.node.as(tr.t, tr.node.callers)
+	t, api := tr.t, tr.node.Client(tr.node.callers)
 	t.Helper()
 	for i, a := range tr.accounts {
 		a = &account{id: a.id, integration: a.integration, provider: a.provider} // what callers were told is void after a loss
@@ -94,9 +93,7 @@ func (tr *trial) refreshAndKill() {
 			must(t, a.refresh(t.Context(), api, a.told.Floor()))
 		}
 	}
-	if err := tr.node.proc.Stop(os.Kill); !wasKilled(err) {
-		t.Fatalf("it was to be killed: %v", err)
-	}
+	must(t, tr.node.Kill())
 }
 
 // flip changes three bytes.
@@ -133,8 +130,8 @@ func (tr *trial) storeFiles() map[string][]byte {
 }
 
 func (tr *trial) run(args ...string) (string, error) {
-	cmd := exec.CommandContext(tr.t.Context(), tr.node.binary, args...)
-	cmd.Dir, cmd.Env = tr.node.dir, append(os.Environ(), "GRANTD_ADDR="+tr.node.base, "GRANTD_KEY="+tr.node.admin.Reveal())
+	cmd := exec.CommandContext(tr.t.Context(), tr.node.Binary, args...)
+	cmd.Dir, cmd.Env = tr.node.Dir, append(os.Environ(), "GRANTD_ADDR="+tr.node.URL, "GRANTD_KEY="+tr.node.admin.Reveal())
 	out, err := cmd.CombinedOutput()
 	return string(out), err
 }
@@ -146,15 +143,14 @@ func (tr *trial) salvage(damage, summary string) {
 	t.Helper()
 	if err := n.start(t.Context()); err == nil {
 		_, _ = tr.run("backup", "-") // it reads everything
-		_ = n.proc.Stop(syscall.SIGTERM)
+		_ = n.Stop()
 	}
-	log, err := os.ReadFile(n.log.Name())
-	must(t, err)
-	if last := string(log[max(len(log)-4000, 0):]); !strings.Contains(last, damage) || !strings.Contains(last, "`grantd restore data --data NEW`") || strings.Contains(last, ".go:") {
+	log := n.Log.String()
+	if last := log[max(len(log)-4000, 0):]; !strings.Contains(last, damage) || !strings.Contains(last, "`grantd restore data --data NEW`") || strings.Contains(last, ".go:") {
 		t.Errorf("the node has not ended with the way out:\n%s", last)
 	}
 	before := tr.storeFiles()
-	fresh := filepath.Join(n.dir, "new")
+	fresh := filepath.Join(n.Dir, "new")
 	if said, err := tr.run("restore", "data", "--data", "./data/"); err == nil || !strings.Contains(said, "leave it as it is") {
 		t.Errorf("restore into the damaged directory: %v\n%s", err, said)
 	}
@@ -180,7 +176,7 @@ func (tr *trial) salvage(damage, summary string) {
 // checkRestored checks that no refresh token of the rotating provider counts as current, and that a
 // caller who asks for a refresh is not told that the provider has failed.
 func (tr *trial) checkRestored() {
-	t, api := tr.t, tr.node.as(tr.t, tr.node.callers)
+	t, api := tr.t, tr.node.Client(tr.node.callers)
 	t.Helper()
 	for _, a := range tr.accounts[:rotatingAccounts] {
 		now, err := api.Account(t.Context(), a.name())

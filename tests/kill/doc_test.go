@@ -7,16 +7,17 @@
 // content of the store. In this way it checks the promises I1 to I6 of
 // docs/architecture.md.
 //
+// KILL_SEED decides the order and the moments of the kills. It is a number, 1 by default, or "random".
+//
 // A power cut also loses unsynced writes. The simulation tests that.
 package kill
 
 import (
-	"os"
 	"testing"
 
 	"go.uber.org/goleak"
 )
 
 func TestMain(m *testing.M) {
-	goleak.VerifyTestMain(m, goleak.Cleanup(func(code int) { os.Exit(code) }))
+	goleak.VerifyTestMain(m)
 }

@@ -8,12 +8,12 @@ import (
 	"math/rand/v2"
 	"os"
 	"strconv"
-	"syscall"
 	"testing"
 	"time"
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -30,8 +30,7 @@ func TestKilledNodeKeepsItsPromises(t *testing.T) {
 	if testing.Short() {
 		t.Skip("a node is killed a hundred times and more")
 	}
-	seed := seedOf(t)
-	t.Logf("KILL_SEED=%d", seed)
+	seed := process.Seed(t, "KILL_SEED")
 	tr := &trial{t: t, killsEach: killsOf(t), rng: rand.New(rand.NewPCG(seed, 0)), provider: newProvider(t, seed, accessTTL), node: newNode(t)}
 	tr.setUp()
 	for _, why := range schedule(tr.rng, tr.killsEach) {
@@ -42,10 +41,9 @@ func TestKilledNodeKeepsItsPromises(t *testing.T) {
 	must(t, tr.provider.SetFaults())
 	must(t, tr.node.start(t.Context()))
 	tr.settle()
-	scraped := tr.node.metrics(t)
-	if err := tr.node.proc.Stop(syscall.SIGTERM); err != nil {
-		t.Fatalf("the node did not end well after SIGTERM: %v", err)
-	}
+	scraped, err := tr.node.Page(t.Context(), "/metrics", tr.node.admin)
+	must(t, err)
+	must(t, tr.node.Stop())
 	tr.checkAll()
 	tr.checkTeeth()
 	tr.checkPlaintext(scraped)
@@ -63,26 +61,14 @@ func killsOf(t *testing.T) int {
 	return n
 }
 
-// seedOf draws the seed of this run, unless one is given.
-func seedOf(t *testing.T) uint64 {
-	t.Helper()
-	given := os.Getenv("KILL_SEED")
-	if given == "" {
-		return rand.Uint64()
-	}
-	seed, err := strconv.ParseUint(given, 10, 64)
-	must(t, err)
-	return seed
-}
-
 // setUp makes integrations, a key for the callers and accounts, and kills the
 // node: what was acknowledged stays.
 func (tr *trial) setUp() {
 	t, n := tr.t, tr.node
 	t.Helper()
 	must(t, n.start(t.Context()))
-	n.readAdminKey(t)
-	admin := n.as(t, n.admin)
+	n.admin = process.AdminKey(t, n.Dir)
+	admin := n.Client(n.admin)
 	for id, extra := range map[string]map[string]any{
 		rotating:  {"refresh_rotation": "rotating"},
 		forgiving: {"refresh_rotation": "rotating", "refresh_reuse_grace_seconds": int(reuseGrace / time.Second)},
@@ -108,11 +94,9 @@ func (tr *trial) setUp() {
 			a.integration = forgiving
 		}
 		tr.accounts = append(tr.accounts, a)
-		must(t, a.authorise(t.Context(), n.as(t, n.callers)))
+		must(t, a.authorise(t.Context(), n.Client(n.callers)))
 	}
-	if err := n.proc.Stop(os.Kill); !wasKilled(err) {
-		t.Fatalf("it was to be killed: %v", err)
-	}
+	must(t, n.Kill())
 	tr.recordDeath(anyTime)
 }
 
@@ -125,7 +109,7 @@ func (tr *trial) settle() {
 	defer cancel()
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()
-	api := tr.node.as(t, tr.node.callers)
+	api := tr.node.Client(tr.node.callers)
 	for _, a := range tr.accounts {
 		for {
 			err := a.settled(ctx, api)
@@ -212,8 +196,7 @@ func (tr *trial) checkPlaintext(scraped []byte) {
 	}
 	search := newNeedles(secrets)
 	search.checkTree(t, n.dataDir(), tr.accounts[0].id, tr.accounts[len(tr.accounts)-1].id)
-	logged, err := os.ReadFile(n.log.Name())
-	must(t, err)
+	logged := []byte(n.Log.String())
 	for where, b := range map[string][]byte{"the log": logged, "/metrics": scraped} {
 		for _, name := range search.in(b) {
 			t.Errorf("I6: %s stands in plaintext in %s", name, where)

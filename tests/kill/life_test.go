@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/actors"
+	"github.com/grantd/grantd/tests/process"
 )
 
 // cause is a way in which the node is killed. Either it is the name of a point of a
@@ -102,13 +103,13 @@ func (tr *trial) dieOf(why cause) {
 	}
 	err := tr.node.start(ctx, env...)
 	if err == nil {
-		if proc := tr.node.proc; snare != nil {
+		if proc := tr.node.Process(); snare != nil {
 			snare.set(n, func() { _ = proc.Stop(os.Kill) }) // the caught request waits until the node is dead
 			defer snare.clear()
 		}
 		err = tr.used(ctx)
 	}
-	if !wasKilled(err) && !errors.Is(err, errTimeToDie) {
+	if !process.WasKilled(err) && !errors.Is(err, errTimeToDie) {
 		tr.t.Fatalf("the node was to die of %q: %v", why, err)
 	}
 	tr.recordDeath(why)
@@ -126,8 +127,8 @@ var errTimeToDie = errors.New("time to die")
 // used lets callers use every account until the node is dead, and returns how it ended.
 // When ctx ends, the node is killed.
 func (tr *trial) used(ctx context.Context) error {
-	died := tr.node.proc.Ended()
-	api := tr.node.as(tr.t, tr.node.callers)
+	died := tr.node.Process().Ended()
+	api := tr.node.Client(tr.node.callers)
 	var calling sync.WaitGroup
 	for _, a := range tr.accounts {
 		for i := range callersEach {
@@ -141,7 +142,7 @@ func (tr *trial) used(ctx context.Context) error {
 	case <-ctx.Done():
 		cause = context.Cause(ctx)
 	}
-	err := tr.node.proc.Stop(os.Kill) // if it did not end by itself
+	err := tr.node.Process().Stop(os.Kill) // if it did not end by itself
 	calling.Wait()
 	if cause != nil && !errors.Is(cause, errTimeToDie) {
 		return cause

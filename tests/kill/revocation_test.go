@@ -18,6 +18,7 @@ import (
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/audit/signature"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -45,14 +46,14 @@ func TestMassRevocationOfAKilledNode(t *testing.T) {
 	t.Cleanup(func() { provider.Close(); server.Close() })
 	n := newNode(t)
 	must(t, n.start(t.Context()))
-	n.readAdminKey(t)
+	n.admin = process.AdminKey(t, n.Dir)
 	settings := map[string]json.RawMessage{}
 	for name, path := range map[string]string{"token_url": "/token", "revocation_url": "/revoke"} {
 		settings[name] = json.RawMessage(strconv.Quote(server.URL + path))
 	}
-	_, err = n.as(t, n.admin).PutIntegration(t.Context(), id, wire.NewIntegration{Provider: wire.ProviderCustom, ClientID: id, ClientSecret: wire.Secret(secret.Reveal()), Settings: settings})
+	_, err = n.Client(n.admin).PutIntegration(t.Context(), id, wire.NewIntegration{Provider: wire.ProviderCustom, ClientID: id, ClientSecret: wire.Secret(secret.Reveal()), Settings: settings})
 	must(t, err)
-	grants := importMany(t, n.as(t, n.admin), provider, id, total)
+	grants := importMany(t, n.Client(n.admin), provider, id, total)
 	faults := []strict.Fault{
 		{Kind: strict.FaultStatus429, Endpoint: strict.EndpointRevoke, Probability: 0.02, RetryAfter: time.Second},
 		{Kind: strict.FaultDropAnswer, Endpoint: strict.EndpointRevoke, Probability: 0.05},
@@ -62,16 +63,14 @@ func TestMassRevocationOfAKilledNode(t *testing.T) {
 	}
 	must(t, provider.SetFaults(faults...))
 
-	job, err := n.as(t, n.admin).StartRevocation(t.Context(), wire.NewRevocation{Rate: 1000})
+	job, err := n.Client(n.admin).StartRevocation(t.Context(), wire.NewRevocation{Rate: 1000})
 	must(t, err)
 	for _, moment := range []func(wire.Revocation) bool{
 		func(r wire.Revocation) bool { return r.Accounts >= total/2 },
 		func(r wire.Revocation) bool { return r.Stage == wire.StageRevoking },
 	} {
 		awaitRevocation(t, n, job.ID, moment)
-		if err := n.proc.Stop(os.Kill); !wasKilled(err) {
-			t.Fatalf("it was to be killed: %v", err)
-		}
+		must(t, n.Kill())
 		must(t, n.start(t.Context()))
 	}
 	awaitRevocation(t, n, job.ID, func(r wire.Revocation) bool { return r.Stage == wire.StageDone })
@@ -83,7 +82,7 @@ func TestMassRevocationOfAKilledNode(t *testing.T) {
 		}
 	}
 	var file bytes.Buffer
-	must(t, n.as(t, n.admin).RevocationReport(t.Context(), job.ID, &file))
+	must(t, n.Client(n.admin).RevocationReport(t.Context(), job.ID, &file))
 	var report wire.RevocationReport
 	_, err = signature.OpenJSON(file.Bytes(), signature.Revocation, &report)
 	must(t, err)
@@ -125,7 +124,7 @@ func awaitRevocation(t *testing.T, n *node, id string, moment func(wire.Revocati
 	defer cancel()
 	tick := time.NewTicker(20 * time.Millisecond)
 	defer tick.Stop()
-	api := n.as(t, n.admin)
+	api := n.Client(n.admin)
 	for {
 		r, err := api.Revocation(ctx, id)
 		if err == nil && (moment(r) || r.Stage == wire.StageDone) {

@@ -22,6 +22,7 @@ func render(t *testing.T, file string, values ...string) string {
 	for _, v := range values {
 		args = append(args, "--set", v)
 	}
+	must(t, process.DependsOn(chart))
 	return (&apiServer{t: t}).run(exec.CommandContext(t.Context(), process.Need(t, "helm"), args...), file)
 }
 

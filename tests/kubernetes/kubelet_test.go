@@ -47,9 +47,8 @@ func startKubernetes(t *testing.T) *kubelet {
 	k := &kubelet{t: t, dir: t.TempDir(), pods: map[string]*worker{}, probes: &http.Client{
 		Timeout: 30 * time.Second, Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}},
 	}}
-	k.grantd = filepath.Join(k.dir, "grantd")
-	must(t, process.DependsOn("../.."))
-	must(t, process.Build("../..", "./cmd/grantd", k.grantd))
+	k.grantd = process.PublicCopy(t, process.GrantdBinary(t))
+	must(t, process.DependsOn("../../deploy"))
 	k.api = startServer(t)
 	k.api.start(exec.Command("kube-controller-manager", "--kubeconfig", k.api.config, "--controllers", controllers, "--leader-elect=false", "--secure-port=0"), "Caches are synced")
 

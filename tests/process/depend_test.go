@@ -3,6 +3,7 @@ package process
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 )
 
@@ -24,5 +25,24 @@ func TestDependsOnPassesOverWhatIsFetched(t *testing.T) {
 	}
 	if err := DependsOn(dir); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestSourcesAreWhatAProgramIsBuiltFrom(t *testing.T) {
+	root, err := checkout()
+	if err != nil {
+		t.Fatal(err)
+	}
+	paths, err := sources(root, "./cmd/grantd", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range map[string]bool{
+		"go.mod": true, "actors": true, "actors/doc.go": true, "internal/web/httpapi/openapi.json": true,
+		".": false, "README.md": false, "actors/fate_test.go": false, "tests/sim": false,
+	} {
+		if got := slices.Contains(paths, filepath.Join(root, name)); got != want {
+			t.Errorf("%s is listed: %v, want %v", name, got, want)
+		}
 	}
 }

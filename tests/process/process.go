@@ -1,5 +1,6 @@
 // Package process helps tests to run programs: it builds or finds them, and skips tests of those
-// that are missing. [program] starts and stops them.
+// that are missing. [program] starts and stops them. [Grantd] is the harness of all suites that run
+// nodes of grantd as processes.
 package process
 
 import (

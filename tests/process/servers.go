@@ -8,6 +8,12 @@ import (
 
 // ServersDir returns the path of tests/servers from any folder of the module.
 func ServersDir() (string, error) {
+	root, err := checkout()
+	return filepath.Join(root, "tests", "servers"), err
+}
+
+// checkout returns the top of the checkout from any folder in it.
+func checkout() (string, error) {
 	dir, err := os.Getwd()
 	if err != nil {
 		return "", err
@@ -15,7 +21,7 @@ func ServersDir() (string, error) {
 	for {
 		servers := filepath.Join(dir, "tests", "servers")
 		if _, err := os.Stat(filepath.Join(servers, "README.md")); err == nil {
-			return servers, nil
+			return dir, nil
 		}
 		parent := filepath.Dir(dir)
 		if parent == dir {

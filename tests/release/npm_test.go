@@ -40,7 +40,7 @@ func TestNPMPackage(t *testing.T) {
 	t.Parallel()
 	node, npm := process.NeedNode(t), process.Need(t, "npm")
 	if !canBuildTypeScript() {
-		t.Skip("the npm packages of client/typescript are not installed; make deps installs them")
+		process.Missing(t, "the npm packages of client/typescript are not installed; make deps installs them")
 	}
 	compiler, err := filepath.Abs(tsCompiler)
 	must(t, err)

@@ -34,7 +34,7 @@ func TestPythonPackage(t *testing.T) {
 	t.Parallel()
 	process.Need(t, "git")
 	if !canBuildPython() {
-		t.Skip("the Python packages are not installed; make deps installs them")
+		process.Missing(t, "the Python packages are not installed; make deps installs them")
 	}
 	python, err := filepath.Abs(filepath.Join(pythonEnvironment, "bin", "python"))
 	must(t, err)

@@ -1,16 +1,13 @@
 package released
 
 import (
-	"context"
 	"crypto/rand"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"syscall"
@@ -32,8 +29,7 @@ type opened struct {
 	l     *List
 	dir   string
 	addrs []string // three for each node
-	nodes []*process.Process
-	http  *http.Client
+	nodes []*process.Grantd
 }
 
 // open unpacks data and starts its nodes. They are stopped when t ends.
@@ -52,19 +48,10 @@ func open(t *testing.T, l *List, data string) *opened {
 // prepare gives the nodes a folder and addresses. It stops them at the end of the test.
 func (o *opened) prepare() {
 	o.dir, o.addrs = o.t.TempDir(), Addresses(3*len(o.l.Nodes))
-	o.http = &http.Client{Transport: &http.Transport{}, Timeout: 30 * time.Second}
-	o.t.Cleanup(func() {
-		o.http.CloseIdleConnections()
-		for i, n := range o.nodes {
-			_ = n.Stop(os.Kill) // does nothing if the test has already stopped it
-			if o.t.Failed() {
-				o.t.Logf("the last output of %s:\n%s", o.l.Nodes[i], n.Output())
-			}
-		}
-	})
+	for _, name := range o.l.Nodes {
+		o.nodes = append(o.nodes, process.NewGrantd(o.t, name, "GRANTD_AUDIT_KEEP=87600h")) // the data may be years old
+	}
 }
-
-func (o *opened) file(node string) string { return filepath.Join(o.dir, node+".yaml") }
 
 // certify creates certificates for the nodes. The original ones have expired, and are not
 // part of the data.
@@ -93,29 +80,17 @@ func (o *opened) certify() {
 // start starts all nodes and waits until they are ready.
 func (o *opened) start() {
 	o.t.Helper()
-	o.nodes = nil
 	for i, text := range Configurations(o.dir, o.l.Nodes, o.addrs) {
-		must(o.t, os.WriteFile(o.file(o.l.Nodes[i]), []byte(text), 0o600))
-	}
-	for _, name := range o.l.Nodes {
-		cmd := exec.Command(grantd(o.t), "serve", "--config", o.file(name))
-		cmd.Env = append(os.Environ(), "GRANTD_AUDIT_KEEP=87600h") // the data may be years old
-		p, err := process.Start(context.WithoutCancel(o.t.Context()), cmd, func(string) (string, bool) { return "", true })
-		must(o.t, err)
-		o.nodes = append(o.nodes, p)
+		n := o.nodes[i]
+		n.Configure(text)
+		must(o.t, n.Launch(o.t.Context(), n.Command(), o.addrs[3*i]))
 	}
 	for i, name := range o.l.Nodes {
 		eventually(o.t, patience, name+" is ready", func() error {
-			select {
-			case <-o.nodes[i].Ended():
-				o.t.Fatalf("%s has ended by itself:\n%s", name, o.nodes[i].Output())
-			default:
+			if !o.nodes[i].Running() {
+				o.t.Fatalf("%s has exited by itself", name)
 			}
-			status, _, err := o.get(i, "/readyz", "", "")
-			if err == nil && status != http.StatusOK {
-				err = fmt.Errorf("readyz is %d", status)
-			}
-			return err
+			return o.nodes[i].Ready(o.t.Context())
 		})
 	}
 }
@@ -123,12 +98,12 @@ func (o *opened) start() {
 // stop ends all nodes in order.
 func (o *opened) stop() {
 	o.t.Helper()
-	o.http.CloseIdleConnections()
 	for _, n := range o.nodes {
+		n.HTTP.CloseIdleConnections()
 		must(o.t, n.Signal(syscall.SIGTERM))
 	}
 	for i, n := range o.nodes {
-		if err := n.Stop(); err != nil {
+		if err := n.Process().Stop(); err != nil {
 			o.t.Errorf("%s did not end well after SIGTERM: %v", o.l.Nodes[i], err)
 		}
 	}
@@ -136,21 +111,7 @@ func (o *opened) stop() {
 
 // get requests a path from a node, with a key of the list.
 func (o *opened) get(node int, path, key, accept string) (status int, body []byte, err error) {
-	req, err := http.NewRequestWithContext(o.t.Context(), http.MethodGet, "http://"+o.addrs[3*node]+path, nil)
-	if err != nil {
-		return 0, nil, err
-	}
-	if key != "" {
-		req.Header.Set("Authorization", "Bearer "+o.l.Keys[key])
-	}
-	req.Header.Set("Accept", accept)
-	res, err := o.http.Do(req)
-	if err != nil {
-		return 0, nil, err
-	}
-	defer res.Body.Close()
-	body, err = io.ReadAll(res.Body)
-	return res.StatusCode, body, err
+	return o.nodes[node].Get(o.t.Context(), path, wire.Secret(o.l.Keys[key]), accept)
 }
 
 // answers compares the answers of the API with those of the released version. It asks all
@@ -185,10 +146,7 @@ func (o *opened) answers() {
 const agentLife = 10*365*24*time.Hour - time.Hour
 
 func (o *opened) api() *client.Client {
-	o.t.Helper()
-	c, err := client.New("http://"+o.addrs[0], wire.Secret(o.l.Keys["admin"]), client.Options{HTTP: o.http})
-	must(o.t, err)
-	return c
+	return o.nodes[0].Client(wire.Secret(o.l.Keys["admin"]))
 }
 
 // readList reads the list beside data.

@@ -2,10 +2,8 @@
 package sdk
 
 import (
-	"errors"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
@@ -16,33 +14,21 @@ import (
 // root is the top of the checkout.
 const root = "../.."
 
-// work is a folder for what the tests share. It is removed at the end.
-var work string
-
-func TestMain(m *testing.M) {
-	var err error
-	if work, err = os.MkdirTemp("", "grantd-sdk-"); err != nil {
-		panic(err)
-	}
-	defer func() { _ = os.RemoveAll(work) }()
-	m.Run()
-}
-
-var buildGrantd = sync.OnceValues(func() (string, error) {
-	if path := os.Getenv("GRANTD_BIN"); path != "" {
-		return path, process.DependsOn(root)
-	}
-	path := filepath.Join(work, "grantd")
-	return path, errors.Join(process.DependsOn(root), process.Build(root, "./cmd/grantd", path))
+// dependOnClients makes cached results depend on what Node.js and Python read.
+var dependOnClients = sync.OnceValue(func() error {
+	return process.DependsOn(".", "../browser", "../mcp", root+"/client", root+"/docs", root+"/internal/web/httpapi/openapi.json")
 })
 
-// grantd returns the path of the program, which is built once. If GRANTD_BIN is set, it names the
+// grantd returns the path of the build that all suites share. If GRANTD_BIN is set, it names the
 // program instead.
 func grantd(t testing.TB) string {
 	t.Helper()
-	path, err := buildGrantd()
-	must(t, err)
-	return path
+	must(t, dependOnClients())
+	if path := os.Getenv("GRANTD_BIN"); path != "" {
+		_, _ = os.Stat(path) // cached results then depend on it, if it is in the checkout
+		return path
+	}
+	return process.GrantdBinary(t)
 }
 
 // run runs a command that finds grantd through GRANTD_BIN, and returns what it prints. The test fails

@@ -5,6 +5,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+
+	"github.com/grantd/grantd/tests/process"
 )
 
 // python returns the command that runs Python in a folder of the checkout, with the packages that
@@ -14,7 +16,7 @@ func python(t *testing.T, dir string, args ...string) *exec.Cmd {
 	venv, err := filepath.Abs(filepath.Join(root, "bin", "python"))
 	must(t, err)
 	if _, err := os.Stat(filepath.Join(venv, "installed")); err != nil {
-		t.Skipf("the Python packages are not installed; make deps installs them: %v", err)
+		process.Missing(t, "the Python packages are not installed; make deps installs them: %v", err)
 	}
 	cmd := exec.Command(filepath.Join(venv, "bin", "python"), args...)
 	cmd.Dir = filepath.Join(root, dir)

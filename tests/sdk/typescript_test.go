@@ -46,7 +46,7 @@ func node(t testing.TB, dir string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(t.Context(), process.NeedNode(t), args...)
 	for _, folder := range []string{tsClient, tsSuite, tsExample} {
 		if _, err := os.Stat(filepath.Join(root, folder, "node_modules")); err != nil {
-			t.Skipf("the npm packages of %s are not installed; make deps installs them", folder)
+			process.Missing(t, "the npm packages of %s are not installed; make deps installs them", folder)
 		}
 	}
 	must(t, compileTypeScript())
