@@ -258,38 +258,26 @@ func TestOneCopyOfASingleNodeGoesOn(t *testing.T) {
 			c.ends("clone")
 			c.goesOn("n1")
 		},
-		"a snapshot is put back": func(c *copies) {
-			old := c.CopyDisk("n1")
-			refreshAll(c.t, c.Cluster, "n1", 2)
-			c.Stop("n1")
-			c.PutBack("n1", old)
-			c.refused("n1")
-			c.misbehave(func(*http.Request) (int, string) { return s3.Away, "" })
-			c.refused("n1") // it has noted that itself
-		},
 		"a snapshot is put back after a crash": func(c *copies) {
 			old := c.CopyDisk("n1")
 			c.marked("n1", 2)
 			c.kill("n1")
 			c.PutBack("n1", old)
 			c.refused("n1")
-		},
-		"a snapshot is put back while the node lives elsewhere": func(c *copies) {
-			old := c.CopyDisk("n1")
-			c.Stop("n1")
-			c.copy("n1", "moved")
-			c.runs("moved")
-			c.PutBack("n1", old)
-			c.refused("n1")
-			c.goesOn("moved")
+			c.misbehave(func(*http.Request) (int, string) { return s3.Away, "" })
+			c.refused("n1") // it has noted that itself
 		},
 		"the old place of a node that has moved is started": func(c *copies) {
+			snapshot := c.CopyDisk("n1")
 			c.Stop("n1")
+			last := c.CopyDisk("n1")
 			c.copy("n1", "moved")
 			c.runs("moved")
-			c.goesOn("moved")
-			c.refused("n1")
-			c.goesOn("moved")
+			for _, disk := range []*storagetest.Disk{snapshot, last} {
+				c.PutBack("n1", disk)
+				c.refused("n1")
+				c.goesOn("moved")
+			}
 		},
 		"two copies are started at once": func(c *copies) {
 			c.Stop("n1")

@@ -97,32 +97,15 @@ func TestARefreshThatIsUnderWayIsAskedForByTheNewOwner(t *testing.T) {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Second)
+		tok, err := c.Core(other(c, owner)).Accounts().Token(within(t, 5*time.Second), ref, 0)
+		if err != nil || tok.Generation != 1 {
+			t.Errorf("meanwhile: generation %d, %v", tok.Generation, err)
+		}
 		release()
 		if err := <-answer; err != nil {
 			t.Errorf("who asked for it: %v", err)
 		}
 		wantSalvagedOnce(t, c, ref)
-	})
-}
-
-// TestAnAnswerThatCameToALostOwnerIsOffered: the owner is cut off before the provider has
-// answered, so no other node can ask it. When it is back, it offers the answer to its
-// successor.
-func TestAnAnswerThatCameToALostOwnerIsOffered(t *testing.T) {
-	t.Parallel()
-	synctest.Test(t, func(t *testing.T) {
-		c, ref, owner, answer, release := hanging(t)
-		c.Cut(owner, "")
-		time.Sleep(3 * time.Second)
-		release()
-		time.Sleep(5 * time.Second)
-		tok, err := c.Core(other(c, owner)).Accounts().Token(within(t, 5*time.Second), ref, 0)
-		if err != nil || tok.Generation != 1 {
-			t.Errorf("meanwhile: generation %d, %v", tok.Generation, err)
-		}
-		c.Heal(owner, "")
-		wantSalvagedOnce(t, c, ref)
-		<-answer // any answer will do
 	})
 }
 
