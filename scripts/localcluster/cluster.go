@@ -159,12 +159,20 @@ func canListen(nodes []*member) error {
 	return nil
 }
 
-// build makes the programs that go on running when this one has ended.
+// build makes the programs that go on running when this one has ended. It copies this program,
+// and builds grantd unless GRANTD_BIN names one to copy.
 func (c *cluster) build(ctx context.Context) error {
-	for name, pkg := range map[string]string{"grantd": "./cmd/grantd", "localcluster": "./scripts/localcluster"} {
-		out, err := exec.CommandContext(ctx, "go", "build", "-o", c.path(name), pkg).CombinedOutput()
-		if err != nil {
-			return fmt.Errorf("go build %s: %w\n%s", pkg, err, out)
+	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	grantd := exec.CommandContext(ctx, "go", "build", "-o", c.path("grantd"), "./cmd/grantd")
+	if built := os.Getenv("GRANTD_BIN"); built != "" {
+		grantd = exec.CommandContext(ctx, "install", built, c.path("grantd"))
+	}
+	for _, cmd := range []*exec.Cmd{grantd, exec.CommandContext(ctx, "install", self, c.path("localcluster"))} {
+		if out, err := cmd.CombinedOutput(); err != nil {
+			return fmt.Errorf("%s: %w\n%s", cmd, err, out)
 		}
 	}
 	return nil
