@@ -18,6 +18,7 @@ const (
 	SecondRelease Level = 2 // commit de240db
 	ThirdRelease  Level = 3 // commit 3514e79
 	FourthRelease Level = 4 // commit da631096
+	FifthRelease  Level = 4 // commit c71a64d, which added no stored form
 )
 
 // table lists the stored forms that some version cannot read. To add one, add a row whose level

@@ -10,10 +10,11 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/cluster/feature"
+	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/wire"
 )
 
-// TestAccountsAreFoundByFactsAcrossVersions changes facts under the last release and under this version in
+// TestAccountsAreFoundByFactsAcrossVersions changes facts under the third release and under this version in
 // turn, and searches after each step. Then it sends a notice while a leader does not know notices.
 func TestAccountsAreFoundByFactsAcrossVersions(t *testing.T) {
 	t.Parallel()
@@ -26,7 +27,7 @@ func TestAccountsAreFoundByFactsAcrossVersions(t *testing.T) {
 	setTeam := func(team string) {
 		for i := range accounts {
 			a := wire.NewAccount{Tenant: "acme", ID: fmt.Sprint("a", i), Integration: integration, Credentials: apiKey(), Facts: map[string]string{"team_id": team}}
-			must(t, despiteElections(func() error { _, err := n1.api().CreateAccount(t.Context(), a); return err }))
+			must(t, process.DespiteElections(func() error { _, err := n1.api().CreateAccount(t.Context(), a); return err }))
 		}
 	}
 	wantTeam := func(team string, want int) {

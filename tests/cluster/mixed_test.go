@@ -13,20 +13,26 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/cluster/feature"
+	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/released/history"
 	"github.com/grantd/grantd/wire"
 )
 
-// release is a released version, named as in beforeFile.
+// release is a released version, named as in package history.
 type release struct {
 	level   feature.Level
 	version string
 }
 
 var (
-	firstRelease  = release{feature.FirstRelease, "162c99b655915842559aeaec1f723ffa5ae47965 tests: one check for one thing"}
-	secondRelease = release{feature.SecondRelease, withGreetings}
-	thirdRelease  = release{feature.ThirdRelease, "3514e79987a3917393fb59621c2c4ff1b6f16fa2 tests: try more forms that lack a field, and start a group with trio"}
-	fourthRelease = release{feature.FourthRelease, "da6310966a36fcdd926b24b1d0c834f9cdabd34a docs: compare one node, three nodes and Redis by the medians of three runs"}
+	firstRelease  = release{feature.FirstRelease, history.First}
+	secondRelease = release{feature.SecondRelease, history.Second}
+	thirdRelease  = release{feature.ThirdRelease, history.Third}
+	fourthRelease = release{feature.FourthRelease, history.Fourth}
+	fifthRelease  = release{feature.FifthRelease, history.Fifth}
+
+	// newestRelease is the only release that the tests build without CLUSTER_LONG.
+	newestRelease = fifthRelease
 )
 
 // program builds the release. All releases have the program under the name that it had in the first.
@@ -34,12 +40,12 @@ func (r release) program(t *testing.T) string { return grantdOf(t, r.version, ".
 
 // TestEveryRecordSurvivesMixedVersions writes every kind of record while nodes of a release run beside
 // this version, and while such a node is down. Each write must be refused with the reason, or be readable
-// at every node, at once and after the upgrade. Without CLUSTER_LONG, it takes only one release.
+// at every node, at once and after the upgrade. Without CLUSTER_LONG, it takes only the newest release.
 func TestEveryRecordSurvivesMixedVersions(t *testing.T) {
 	t.Parallel()
-	releases := []release{secondRelease}
+	releases := []release{newestRelease}
 	if long() {
-		releases = []release{firstRelease, secondRelease, thirdRelease, fourthRelease}
+		releases = []release{firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease}
 	}
 	for _, r := range releases {
 		t.Run(r.version[:7], func(t *testing.T) {
@@ -67,7 +73,7 @@ func TestEveryRecordSurvivesMixedVersions(t *testing.T) {
 			m.writeAll("remembered", feature.Current(), "")
 			users := m.addUsers()
 
-			n3.binary, n3.more = r.program(t), m.catalogueFor(r.level)
+			n3.Binary, n3.more = r.program(t), m.catalogueFor(r.level)
 			n3.start()
 			m.settled()
 			m.writeAll("back", r.level, "node n3 runs an earlier version")
@@ -81,7 +87,7 @@ func TestEveryRecordSurvivesMixedVersions(t *testing.T) {
 				m.awaitVersionFinding(true)
 				m.eventually("a node logs that n3 has gone back", func() error {
 					const words = "a node has gone back to an earlier version"
-					if n1.log.count(0, words, "n3")+n2.log.count(0, words, "n3") == 0 {
+					if n1.Log.Count(0, words, "n3")+n2.Log.Count(0, words, "n3") == 0 {
 						return errors.New("none does")
 					}
 					return nil
@@ -158,7 +164,7 @@ func startRelease(t *testing.T, r release) *mixed {
 		must(t, os.WriteFile(m.path("catalogue", id+".yaml"), []byte(text), 0o600))
 	}
 	for _, n := range m.add("n1", "n2", "n3") {
-		n.binary, n.more = r.program(t), m.catalogueFor(r.level)
+		n.Binary, n.more = r.program(t), m.catalogueFor(r.level)
 		n.start()
 	}
 	m.settled()
@@ -191,17 +197,17 @@ func (m *mixed) putIntegrations() {
 // replace starts a node with another program.
 func (m *mixed) replace(n *node, binary string, level feature.Level) {
 	m.t.Helper()
-	if n.runs() {
+	if n.Running() {
 		n.stop()
 	}
-	n.binary, n.more = binary, m.catalogueFor(level)
+	n.Binary, n.more = binary, m.catalogueFor(level)
 	n.start()
 	m.settled()
 }
 
 func (m *mixed) upgrade(n *node) {
 	m.t.Helper()
-	m.replace(n, program(m.t, "grantd"), feature.Current())
+	m.replace(n, process.GrantdBinary(m.t), feature.Current())
 }
 
 // takeDown stops a node, and waits until n1 knows that.
@@ -229,7 +235,7 @@ func (m *mixed) writeAll(tenant string, level feature.Level, refusal string) {
 			w := write{m.t.Context(), m.cluster, m.nodes[0].api(), tenant, fmt.Sprintf("%s-%s-%d", tenant, k.id, copy)}
 			var read reader
 			try := func() error {
-				return despiteElections(func() (err error) { read, err = k.write(w); return err })
+				return process.DespiteElections(func() (err error) { read, err = k.write(w); return err })
 			}
 			if k.level <= level {
 				m.eventually(w.id+" is accepted", try) // the level of the second release shows after some seconds
@@ -249,7 +255,7 @@ func (m *mixed) readAll(level feature.Level) {
 	m.t.Helper()
 	for _, s := range m.stored {
 		for _, n := range m.running() {
-			if s.kind.level > level || s.kind.newRoute && n.binary != program(m.t, "grantd") {
+			if s.kind.level > level || s.kind.newRoute && n.Binary != process.GrantdBinary(m.t) {
 				continue
 			}
 			m.eventually(s.name+" is read at "+n.name, func() error { return s.read(n) })

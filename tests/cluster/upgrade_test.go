@@ -3,18 +3,35 @@ package cluster
 import (
 	"testing"
 	"time"
+
+	"github.com/grantd/grantd/cluster/feature"
+	"github.com/grantd/grantd/tests/process"
 )
 
 // TestNodesAreUpgradedOneByOne replaces three nodes of the previous version with nodes of
 // this version, while callers use them. Then one node goes back to the previous version,
 // and is upgraded again. While the versions are mixed, the nodes refresh accounts. If a
-// node dies or is paused, nodes of the other version take over its shards.
+// node dies or is paused, nodes of the other version take over its shards. The previous
+// version is the newest release. With CLUSTER_LONG, the test also starts from the first release.
 func TestNodesAreUpgradedOneByOne(t *testing.T) {
 	t.Parallel()
-	before, now := grantdBefore(t), program(t, "grantd")
+	releases := []release{newestRelease}
+	if long() {
+		releases = append(releases, firstRelease)
+	}
+	for _, r := range releases {
+		t.Run(r.version[:7], func(t *testing.T) { upgradeOneByOne(t, r) })
+	}
+}
+
+func upgradeOneByOne(t *testing.T, from release) {
+	before, now := from.program(t), process.GrantdBinary(t)
 	c := newClusterOf(t, time.Hour)
 	for _, n := range c.add("n1", "n2", "n3") {
-		n.binary = before
+		n.Binary = before
+		if from.level >= feature.FourthRelease { // Earlier releases follow every report, and lack the setting.
+			n.Env = append(n.Env, process.FollowEveryReport)
+		}
 		n.start()
 	}
 	c.settled()
@@ -25,7 +42,7 @@ func TestNodesAreUpgradedOneByOne(t *testing.T) {
 
 	change := func(n *node, binary string) {
 		n.stop()
-		n.binary = binary
+		n.Binary = binary
 		n.start()
 		c.settled()
 		l.passes(200)

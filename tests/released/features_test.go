@@ -14,8 +14,8 @@ import (
 
 // The newest release, and its level.
 const (
-	newest      = "da631096"
-	newestLevel = feature.FourthRelease
+	newest      = "c71a64d"
+	newestLevel = feature.FifthRelease
 )
 
 // schemas are the parts of an OpenAPI document that list what can be stored.

@@ -9,8 +9,8 @@ import (
 	"github.com/grantd/grantd/storage"
 )
 
-// TestAccountsOfReleasedDataAreIndexed finds each account by its facts, its variables and its grant. No
-// released version wrote an index.
+// TestAccountsOfReleasedDataAreIndexed finds each account by its facts, its variables and its grant. The
+// first three releases wrote no index.
 func TestAccountsOfReleasedDataAreIndexed(t *testing.T) {
 	archives, err := filepath.Glob("*/*.tar.gz")
 	must(t, err)

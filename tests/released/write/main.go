@@ -7,9 +7,8 @@
 // three, together with the strict provider. It uses the nodes through their API and their
 // commands, and kills them in the middle of a refresh.
 //
-// The archives and lists are written to tests/released/COMMIT. Programs that use everything
-// that the public packages export are written to tests/released/programs/COMMIT. Existing
-// data is not changed. The command takes about four minutes.
+// The archives and lists are written to tests/released/COMMIT. Existing data is not changed.
+// The command takes about four minutes.
 package main
 
 import (
@@ -107,7 +106,7 @@ func build(ctx context.Context, commit, dir, folder string) (err error) {
 	if err != nil {
 		return err
 	}
-	err = errors.Join(os.WriteFile(filepath.Join(folder, released.Document), document, 0o644), surfaces(ctx, tree, filepath.Join("tests", "released", "programs", commit)), forms(ctx, tree, commit))
+	err = errors.Join(os.WriteFile(filepath.Join(folder, released.Document), document, 0o644), forms(ctx, tree, commit))
 	if err != nil {
 		return err
 	}

@@ -1,11 +1,12 @@
 // Command 3514e79 is a program as others wrote it against grantd's commit of that name. It
-// uses what package wire got after 1a971665, whose program is beside this one. It is not
-// changed when grantd is: it must compile and run as it is.
+// uses what packages client and wire got after de240db, whose program is beside this one. It is
+// not changed when grantd is: it must compile and run as it is.
 package main
 
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"time"
@@ -19,7 +20,12 @@ func main() {
 	defer cancel()
 	api, err := client.New(os.Getenv("GRANTD_ADDR"), wire.Secret(os.Getenv("GRANTD_KEY")), client.Options{})
 	if err == nil {
-		err = provider(ctx, api, os.Getenv("PROVIDER"))
+		err = errors.Join(
+			account(ctx, api), warnings(ctx, api), takeover(ctx, api), importing(ctx, api),
+			sideBySide(ctx, api), values(ctx, api), pause(ctx, api), export(ctx, api),
+			ends(ctx, api), session(ctx, api), provider(ctx, api, os.Getenv("PROVIDER")),
+			revocation(ctx, api), // This step comes last, because it disconnects the accounts of the others.
+		)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
