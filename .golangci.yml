@@ -1,5 +1,5 @@
 # The linters that make lint runs, by golangci-lint 2. The rules about imports are in
-# tests/imports_test.go.
+# tests/sources/imports_test.go.
 version: "2"
 
 linters:

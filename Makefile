@@ -1,4 +1,4 @@
-# make test checks the sources and runs the tests; make help lists the rest.
+# make test runs the tests that need Go alone, and make test-all runs everything; make help lists the rest.
 
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
@@ -14,12 +14,13 @@ PKG      ?= ./...
 FUZZTIME ?= 10s
 BENCH    ?= .
 SEEDS    ?= 100
-FIRST    ?= 1
+# The first seed of the long runs is drawn once, and make prints it with each command.
+FIRST    := $(or $(FIRST),$(shell echo $$((RANDOM * 32768 + RANDOM + 1))))
 RUNS     ?= 3
 FAULT    ?= .*
 
 # Go programs besides grantd. They are modules of their own, since grantd needs none of their packages.
-GO_MODULES := tests/servers/go tests/released/programs scripts/release
+GO_MODULES := tests/servers/go tests/released/programs tests/released/apidiff scripts/release
 
 # Debian has nginx and others in sbin, where the PATH of an ordinary user does not look, and
 # scripts/setup puts Kubernetes into bin.
@@ -27,7 +28,9 @@ export PATH := $(PATH):/usr/sbin:/sbin:$(CURDIR)/bin/kubernetes/bin
 
 .PHONY: help
 help: ## list the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-12s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@echo
+	@$(GO) run ./scripts/suites
 
 .PHONY: build
 build: ## build bin/grantd
@@ -41,11 +44,27 @@ release: ## write programs, packages and container images to dist
 	bin/release
 
 # The build cache then serves every clone, and programs lack only what debuggers need.
-test: export GOFLAGS := -trimpath -ldflags=-w $(GOFLAGS)
+TEST_GOFLAGS := -trimpath -ldflags=-w $(GOFLAGS)
+test: export GOFLAGS := $(TEST_GOFLAGS)
+test-%: export GOFLAGS := $(TEST_GOFLAGS)
 
 .PHONY: test
-test: deps format golangci ## install what the tests need, check the sources, and run all tests; PKG=./storage
-	@scripts/test $(PKG)
+test: test-go ## run the tests that need Go alone
+
+.PHONY: test-all
+test-all: deps ## install what is missing, and run all suites; test-rest leaves out those of make test
+	@$(GO) run ./scripts/suites go rest
+
+# scripts/suites/table.go has the suites.
+test-rest test-race test-system test-browser test-clients test-deploy test-upgrade: deps
+test-go test-packages test-simulations: servers
+test-%:
+	@$(GO) run ./scripts/suites $*
+
+# A test would otherwise have to compile these servers within its time-out.
+.PHONY: servers
+servers:
+	@$(GO) -C tests/servers/go list -export ./localkms ./locals3 >/dev/null
 
 .PHONY: sim
 sim: ## simulate crashes at every write to the disk, and SEEDS random lives, from FIRST on, of a node, of clusters and of their copies
@@ -53,17 +72,18 @@ sim: ## simulate crashes at every write to the disk, and SEEDS random lives, fro
 
 .PHONY: chaos
 chaos: ## as root: break a cluster of real processes in every way, RUNS times; FAULT=killed
-	CHAOS_RUNS=$(RUNS) $(GO) test -v -count 1 -timeout 12h -run 'TestEveryFault/^($(FAULT))$$' ./tests/chaos
+	CHAOS_SEED=$(FIRST) CHAOS_RUNS=$(RUNS) $(GO) test -v -count 1 -timeout 12h -run 'TestEveryFault/^($(FAULT))$$' ./tests/chaos
 
 .PHONY: soak
 soak: sim chaos ## run for hours what is long by nature: many random lives, many faults and kills of real processes
-	KILLS=100 GRANTS=10000 $(GO) test -v -count 1 -timeout 12h ./tests/kill
-	GRANTS=5000 $(GO) test -v -count 1 -timeout 1h -run 'TestLostNodesThatReturnEndNoGrant$$' ./tests/cluster
-	CLUSTER_LONG=1 $(GO) test -v -count 1 -timeout 1h -run 'TestEveryRecordSurvivesMixedVersions$$|TestRawValuesAreMendedByAnImport$$|TestAccountsAreFoundByFactsAcrossVersions$$' ./tests/cluster
+	KILL_SEED=$(FIRST) KILLS=100 GRANTS=10000 $(GO) test -v -count 1 -timeout 12h ./tests/kill
+	CLUSTER_LONG=1 GRANTS=5000 $(GO) test -v -count 1 -timeout 1h -run 'TestLostNodesThatReturnEndNoGrant$$' ./tests/cluster
+	CLUSTER_LONG=1 $(GO) test -v -count 1 -timeout 1h -run 'TestEveryRecordSurvivesMixedVersions$$|TestNodesAreUpgradedOneByOne$$|TestRawValuesAreMendedByAnImport$$|TestAccountsAreFoundByFactsAcrossVersions$$' ./tests/cluster
 	dir=$$(mktemp -d) && echo "pictures of all pages: $$dir" && GRANTD_PICTURES=$$dir GRANTD_ALL_PICTURES=$$dir $(GO) test -count 1 -timeout 1h -run 'TestPicturesOfTheManual$$' ./tests
 	KUBERNETES_LONG=1 $(GO) test -v -count 1 -timeout 1h ./tests/kubernetes
 	$(GO) test -count 1 -timeout 2h -run TestTablesOfFrameworks ./internal/accountfile -tables.seeds 500
 	$(GO) test -count 1 -timeout 2h -run TestDamageAnywhere ./storage -damage.places 100 -damage.seed 0
+	$(GO) test -count 1 -run TestCrashInAnyStepOfAReplacement ./cluster/consensus -replacement.seed $(FIRST)
 	$(GO) test -count 1 -run TestEntriesReadForEachAccount ./actors -backlog.entries 1000000
 	$(GO) test -count 1 -timeout 2h -run TestNoGrantIsLostWhileAccountsChangeSides ./internal/cli -sides.seeds $(SEEDS)
 	PRODUCTS_LONG=1 $(GO) test -v -count 1 -timeout 1h -run 'TestReal(CouchDB|MinIO|Gitea)' ./tests
@@ -76,10 +96,10 @@ pictures: deps ## take the pictures of the dashboard and the component in docs a
 	GRANTD_PICTURES=$(CURDIR)/docs $(GO) test -count 1 -run 'TestPicturesOfTheManual$$|TestComponentInFrameworks$$' ./tests
 
 .PHONY: deps
-deps: ## install what the tests need
+deps: ## install what make test-all needs
 	@scripts/setup
 	@$(GO) list -deps -test $(PKG) >/dev/null # which fetches modules
-	@for m in $(filter tests/%,$(GO_MODULES)); do $(GO) -C $$m build -o /dev/null ./...; done
+	@for m in $(filter tests/%,$(GO_MODULES)); do $(GO) -C $$m list -export ./... >/dev/null; done
 
 .PHONY: lint
 lint: format golangci vuln ## check the sources, also for known vulnerabilities

@@ -28,7 +28,7 @@ func bareReuse(t *testing.T, provider *strict.Provider, ints *integrations) {
 }
 
 func TestForgivenRefreshTokenIsNotSentAgain(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for name, tc := range map[string]struct {
 		rotation catalog.Rotation // as far as the catalogue knows
 		before   int              // refreshes before the one whose answer is lost
@@ -74,7 +74,7 @@ func TestForgivenRefreshTokenIsNotSentAgain(t *testing.T) {
 
 // An answer without a refresh token is usual at some providers, and says nothing there.
 func TestRefreshTokenIsKeptWhereAnswersBringNone(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for name, before := range map[string]int{"nothing is known of the provider": 0, "the last refresh brought none either": 1} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {

@@ -44,7 +44,7 @@ var absences = []absence{
 func TestRefreshSurvivesTheLossOfItsShard(t *testing.T) {
 	for _, point := range append(actors.Points(), pointInFlight) {
 		for i, away := range absences {
-			if raceEnabled && i%4 != 0 {
+			if testing.Short() && i%4 != 0 {
 				continue
 			}
 			t.Run(fmt.Sprint(point, "/", away.name), func(t *testing.T) {

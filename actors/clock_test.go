@@ -40,7 +40,7 @@ func TestAccountWithoutARefreshTokenIsNotEndedByAClockThatJumped(t *testing.T) {
 }
 
 func TestRevocationIsNotGivenUpByAClockThatJumped(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		r.stop()
 		r.clock = jumped{time.Now().Add(26 * time.Hour)}

@@ -60,7 +60,7 @@ func (r *rig) wantWorking(others []model.Ref) {
 // The node has just started, and no other account is due. Whatever the provider says, the accounts
 // of one tenant do not stop the others.
 func TestRefusalOfOneTenantConcernsItAlone(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for name, f := range refusals {
 		for _, suspended := range []int{1, 2} {
 			t.Run(name+strings.Repeat(", another too", suspended-1), func(t *testing.T) {
@@ -104,7 +104,7 @@ func TestLimitOfOneTenantConcernsItAlone(t *testing.T) {
 
 // The same refusals concern the integration if everybody gets them. Nobody is given up.
 func TestRefusalOfAllConcernsTheIntegration(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for name, f := range refusals {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {

@@ -9,7 +9,7 @@ import (
 )
 
 func TestExpiryOfARefreshTokenIsAnnouncedOnceIfNoRefreshMovesIt(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	const day = 24 * time.Hour
 	for name, tc := range map[string]struct {
 		fixed     bool          // in the catalogue

@@ -92,7 +92,7 @@ func TestFailingHostsPauseNoOtherHost(t *testing.T) {
 }
 
 func TestFailingHostGetsOnlyProbesAndIsNamed(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		r.useTokenURL("https://{host}/token")
 		healthy := r.atHost("healthy", "up", 2)

@@ -72,7 +72,7 @@ func TestAccountKnowsAPersonByTheNameThatItHas(t *testing.T) {
 }
 
 func TestWhoAuthorisesAnewKeepsTheAccount(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for state, end := range map[string]func(*rig, model.Ref) error{
 		"active": func(*rig, model.Ref) error { return nil },
 		"needs_reauth": func(r *rig, ref model.Ref) error {

@@ -29,7 +29,7 @@ func (r *rig) exchanges(times *int) {
 }
 
 func TestImportedTokenWithoutAnEndIsExchangedOnce(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		times, ref := 0, model.Ref{Tenant: "acme", ID: "shop"}
 		r.exchanges(&times)

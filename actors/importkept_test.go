@@ -26,7 +26,7 @@ func (r *rig) agreed() (model.Ref, model.Import) {
 
 // TestASecondConsentWithoutARefreshTokenKeepsTheFirstOnes: as at Google.
 func TestASecondConsentWithoutARefreshTokenKeepsTheFirstOnes(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for name, tc := range map[string]struct {
 		before func(r *rig, ref model.Ref)
 		change func(first, second *model.Import)

@@ -78,7 +78,7 @@ func importOver(t *testing.T, way string, change func(*model.Import)) (changed [
 }
 
 func TestAMissingValueReplacesNone(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	omissions := map[string]func(*model.Import){
 		"refresh token": func(in *model.Import) {
 			in.Credential = model.OAuthGrant{AccessToken: model.AccessTokenOf(in.Credential)}
@@ -114,7 +114,7 @@ func TestAMissingValueReplacesNone(t *testing.T) {
 }
 
 func TestACorrectionCounts(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for way := range importWays {
 		for _, tc := range []struct {
 			value   string

@@ -39,7 +39,7 @@ func (r *rig) importNewer(line model.Import, trial bool) model.Imported {
 
 // TestAnExportIsImportedOverWhatGrantdHas: the first import is of the line that prepare returns first.
 func TestAnExportIsImportedOverWhatGrantdHas(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bare := func(in model.Import) model.Import { // an export without times
 		in.Credential, in.ExpiresAt = withAccessToken(in, model.Secret{}), time.Time{}
 		return in

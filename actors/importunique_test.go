@@ -61,7 +61,7 @@ func TestARefreshTokenIsForOneAccount(t *testing.T) {
 }
 
 func TestARefreshTokenMovesToAnotherAccount(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for name, free := range map[string]func(r *rig, in model.Import){
 		"from one that is disconnected": func(r *rig, in model.Import) { r.disconnect(in.Ref, model.RevokeNever) },
 		"from one that has another now": func(r *rig, in model.Import) {

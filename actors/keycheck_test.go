@@ -146,7 +146,7 @@ func TestAKeyThatIsEnteredAfterItsExpiryIsListedAsExpiring(t *testing.T) {
 }
 
 func TestARefusedKeyMustBeEnteredAgain(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		api := r.takesKeys()
 		in := keyOf("ada")
@@ -197,7 +197,7 @@ func TestARefusalDoesNotConfirmItself(t *testing.T) {
 }
 
 func TestNothingIsAskedForKeysThatMustBeLeftAlone(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		api := r.takesKeys()
 		pause := func(at time.Time) { r.ints.edit(func(in *registry.Integration) { in.Pause.At = at }) }
@@ -227,7 +227,7 @@ func TestNothingIsAskedForKeysThatMustBeLeftAlone(t *testing.T) {
 
 // Versions before left keys out of the schedule.
 func TestKeysOfEarlierVersionsAreVerified(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		api := r.takesKeys()
 		request := r.ints.in.Entry.FactsRequest

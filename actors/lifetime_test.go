@@ -58,7 +58,7 @@ func TestLifetimeIsNotLearnedIfTheNewTokenIsRefusedToo(t *testing.T) {
 // TestRefreshTokenThatEndsFirstIsUsedInTime: a Keycloak whose access tokens live for
 // longer than a session may be idle.
 func TestRefreshTokenThatEndsFirstIsUsedInTime(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	const idle = 30 * time.Minute
 	bubble(t, func(t *testing.T, r *rig) {
 		r.faults.set(func(f *faults) {
@@ -88,7 +88,7 @@ func TestRefreshTokenThatEndsFirstIsUsedInTime(t *testing.T) {
 // TestEndOfARefreshTokenIsKnownAndToldBeforeItComes: the provider does not tell
 // it, and the catalogue knows whether a refresh moves it.
 func TestEndOfARefreshTokenIsKnownAndToldBeforeItComes(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	const life, age = 7*24*time.Hour + 90*time.Minute, 2 * time.Hour
 	for name, tc := range map[string]struct {
 		fixed bool
@@ -202,7 +202,7 @@ func TestTokenThatCannotBeReplacedEndsWhenItIsRefusedTwice(t *testing.T) {
 // TestAccessTokenWithoutAnEndIsRefreshedOnlyWhenItIsRefused: a refresh token that
 // comes with it is for other purposes.
 func TestAccessTokenWithoutAnEndIsRefreshedOnlyWhenItIsRefused(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		r.ints.in.Entry.AccessTokenExpires = new(false)
 		r.faults.set(func(f *faults) { f.told = func(_ model.TokenRequest, g *model.Grant) { g.ExpiresIn = 0 } })

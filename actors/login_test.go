@@ -87,7 +87,7 @@ func TestSessionsAreNotRenewedForNobody(t *testing.T) {
 
 // TestUnusedLoginsAreVerifiedDaily, whether their tokens end when they are idle or live for long.
 func TestUnusedLoginsAreVerifiedDaily(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for lifetime, rules := range map[time.Duration]catalog.ValueRules{10 * time.Minute: {AccessTokenIdle: 10 * time.Minute}, 30 * 24 * time.Hour: {}} {
 		bubble(t, func(t *testing.T, r *rig) {
 			n, refuse := r.logins()

@@ -398,7 +398,7 @@ func TestJournalDoesNotGrowWithoutBound(t *testing.T) {
 		if n := j.len(); n != 1 {
 			t.Errorf("%d entries, want the one that can be read", n)
 		}
-		if raceEnabled {
+		if testing.Short() {
 			return
 		}
 		p.members["n2"].kill()

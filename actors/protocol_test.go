@@ -219,7 +219,7 @@ func TestCallersHearOfAMisconfigurationAtOnce(t *testing.T) {
 // TestCustomerWhoRemovesTheClientPausesNobodyElse: his account is tried a few
 // times and then wants to be authorised again.
 func TestCustomerWhoRemovesTheClientPausesNobodyElse(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		leaving, tok := r.account("leaving")
 		var others []model.Ref
@@ -289,7 +289,7 @@ func TestClaimWithoutRequestIsTriedAgainAfterItsEnd(t *testing.T) {
 }
 
 func TestLostAnswerEndsInNeedsReauthAndIsNamed(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	crashAt(t, actors.PointAnswered, func(t *testing.T, r *rig, ref model.Ref) {
 		time.Sleep(2 * time.Hour)
 		a := r.get(ref)

@@ -3,7 +3,7 @@
 package actors_test
 
 // The race detector finds a race by the order of events, not by their number. So tests in
-// which much virtual time passes are shorter with it: the same hour costs twenty times as
+// which much virtual time passes run with -short: the same hour costs twenty times as
 // much. Pebble checks more in such a build, too, and each shard's schedule reads from it
 // every ten seconds.
 //

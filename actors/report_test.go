@@ -91,7 +91,7 @@ func TestACrowdThatReportsAKeyCausesTwoChecks(t *testing.T) {
 }
 
 func TestAPasswordThatIsRefusedWithoutAReasonIsSentFourTimes(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for name, mendedAfter := range map[string]time.Duration{"never mended": 0, "mended": time.Hour} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {

@@ -36,7 +36,7 @@ func TestRefreshIsTriedAgainAtOnceAfterARestart(t *testing.T) {
 
 // The same, and nobody asks for the token.
 func TestIdleAccountIsRefreshedAgainWithinTheGrace(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for _, grace := range []time.Duration{6 * time.Second, 10 * time.Second, 30 * time.Second, time.Minute} {
 		t.Run(grace.String(), func(t *testing.T) {
 			crashWith(t, actors.PointAnswered, strict.RotationGrace, grace, func(t *testing.T, r *rig, ref model.Ref) {
@@ -235,7 +235,7 @@ func TestOtherGrantsAreNotRiskedForAnAnswerThatCannotCome(t *testing.T) {
 // A provider that was down for long loses an answer as it comes back. By then the
 // back-off is longer than the time for which it forgives reuse.
 func TestBackOffDoesNotOutlastTheGrace(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for _, grace := range []time.Duration{10 * time.Second, 30 * time.Second, time.Minute} {
 		t.Run(grace.String(), func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {

@@ -40,9 +40,6 @@ func TestRefreshTokenThatMayBeSpentIsPresentedOnlyWhereItHurtsNobody(t *testing.
 		"others, but their grants stay": {at: actors.PointAnswered, ends: catalog.ReuseRevokesGrant, other: true, requests: 2},
 		"no others":                     {at: actors.PointAnswered, ends: catalog.ReuseRevokesAllGrants, requests: 2},
 	} {
-		if raceEnabled && !tc.other { // each takes more than an hour
-			continue
-		}
 		t.Run(name, func(t *testing.T) {
 			crashAt(t, tc.at, func(t *testing.T, r *rig, ref model.Ref) {
 				r.ints.mu.Lock()

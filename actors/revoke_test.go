@@ -84,7 +84,7 @@ func TestDisconnectDoesNotWaitForTheProvider(t *testing.T) {
 }
 
 func TestRevocationIsTriedForADayAndGivenUp(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		ref, tok := r.account("crm")
 		n := r.refuseRevocations(down)
@@ -112,7 +112,7 @@ func TestRevocationIsTriedForADayAndGivenUp(t *testing.T) {
 }
 
 func TestTimeWithoutWorkDoesNotEndARevocation(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	quiet := func(on bool) func(*rig) { return func(r *rig) { r.copied.Store(on) } }
 	for name, c := range map[string]struct {
 		begin, end func(*rig)

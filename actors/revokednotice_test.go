@@ -29,7 +29,7 @@ func (r *rig) reconnect(ref model.Ref, link bool) {
 
 // TestNoticeEndsNoNewerConsent delivers a notice two hours after its event, with something in between.
 func TestNoticeEndsNoNewerConsent(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for name, c := range map[string]struct {
 		between func(r *rig, ref model.Ref, first model.Secret)
 		want    model.NoticeResult

@@ -29,7 +29,7 @@ func (r *rig) liveOnly(first strict.Tokens) (asked *atomic.Int32) {
 
 // TestOnlyALiveTokenRevokes at some providers, so the refresh token is traded for one.
 func TestOnlyALiveTokenRevokes(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for name, tc := range map[string]struct {
 		age    time.Duration // of the access token
 		revoke model.Revoke
@@ -112,7 +112,7 @@ func (r *rig) ended(t *testing.T, ref model.Ref, want model.GrantOutcome) {
 // TestARefreshUnderWayIsNotRepeatedToRevoke: the account is disconnected while its refresh token is in
 // use. Only if the answer is lost, the token is sent once more.
 func TestARefreshUnderWayIsNotRepeatedToRevoke(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	lost := &model.Failure{Class: model.Ambiguous, Code: "no_answer", Sent: true}
 	for name, tc := range map[string]struct {
 		failure *model.Failure // before the provider gets the request

@@ -16,7 +16,7 @@ import (
 )
 
 func TestProviderThatAnswersSlowlyDoesNotHoldUpTheScheduleOfTheOthers(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		r.stop()
 		r.policy.ShardConcurrency = 4
@@ -48,7 +48,7 @@ func TestProviderThatAnswersSlowlyDoesNotHoldUpTheScheduleOfTheOthers(t *testing
 }
 
 func TestSlowProviderDoesNotHoldUpTheScheduleOfTheOthers(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		r.stop()
 		r.policy.ShardConcurrency = 4
@@ -183,7 +183,7 @@ func TestOverdueRefreshesOfAllShardsDoNotBeginAtOnce(t *testing.T) {
 
 // All accounts are overdue, as after an hour without the node.
 func TestScheduleIsNotReadAgainForEachFewRefreshes(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for _, n := range []int{times(1000), times(4000)} {
 		t.Run(fmt.Sprint(n), func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
@@ -213,7 +213,7 @@ func TestScheduleIsNotReadAgainForEachFewRefreshes(t *testing.T) {
 
 // The circuit of a provider that is down is tried every minute; its accounts wait.
 func TestAccountsOfABrokenIntegrationAreNotReadAgainAndAgain(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		r.stop()
 		r.ints.others = []registry.Integration{{ID: "broken", IntegrationSpec: registry.IntegrationSpec{Provider: "broken"}, Version: 1, Broken: true}}

@@ -113,7 +113,7 @@ func (p *sharedProvider) untilRefused(t *testing.T, tenants ...string) {
 }
 
 func TestOperatorsWrongSecretEndsNoAccount(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for name, way := range sharedWays() {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
@@ -143,7 +143,7 @@ func TestOperatorsWrongSecretEndsNoAccount(t *testing.T) {
 }
 
 func TestRefusalBesideWorkingCustomersEndsThatAccount(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for name, way := range sharedWays() {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
@@ -168,7 +168,7 @@ func TestRefusalBesideWorkingCustomersEndsThatAccount(t *testing.T) {
 // Nobody can tell whose fault it is, so the customer is told, and the account comes back if the fault was
 // the operator's.
 func TestOnlyAccountComesBackWhenTheIntegrationIsMended(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for name, way := range sharedWays() {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
@@ -272,7 +272,7 @@ func TestAPIThatRefusesEverybodyForAWhileEndsNoKey(t *testing.T) {
 }
 
 func TestCustomersAreToldAfterADayIfAllKeysAreWithdrawn(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		p, refs := r.connectShared(plainKeys("https://api.example.com/me"), 2)
 		p.refuse(tenantsOf(refs)...)

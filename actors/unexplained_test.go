@@ -81,7 +81,7 @@ func (r *rig) wantAllWork(refs []model.Ref) {
 }
 
 func TestFirewallEndsNobody(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for name, tc := range map[string]struct {
 		tenants, each int
 		lasts         time.Duration
@@ -127,7 +127,7 @@ func TestFirewallEndsNobody(t *testing.T) {
 
 // A captive portal says yes to everything; a proxy behind it refuses now and then.
 func TestPortalEndsNobody(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		refs := r.customers(3, 2, nil)
 		n := 0
@@ -152,7 +152,7 @@ func TestPortalEndsNobody(t *testing.T) {
 
 // Some servers answer a dead grant with an empty 400.
 func TestAccountThatAloneIsRefusedEndsAndComesBackByItself(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	for name, again := range map[string]func(r *rig){
 		"after a while": func(*rig) { time.Sleep(3 * time.Hour) },
 		"as its integration is edited": func(r *rig) {
@@ -257,7 +257,7 @@ func TestAccountThatAnEarlierVersionGaveUpIsTriedAgain(t *testing.T) {
 // Somebody runs the migration again to mend the account. The token that it brings was
 // traded for another long ago.
 func TestOldImportDoesNotReplaceTheTokenOfAGivenUpAccount(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		ref, first := r.account("crm")
 		if _, err := r.system.Refresh(t.Context(), ref, nil); err != nil {
@@ -340,7 +340,7 @@ func TestDeadGrantsOfAQuietIntegrationPauseItOnceAtMost(t *testing.T) {
 
 // A provider has a host for each region, and one of them lies behind a firewall.
 func TestFirewallOnOneOfSeveralWaysEndsNobody(t *testing.T) {
-	skipWithRace(t)
+	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
 		r.ints.in.Entry.URLVariables = map[string]string{"region": "us"}
 		works := r.customers(5, 1, map[string]string{"region": "us"})

@@ -17,6 +17,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/grantd/grantd/bench/worker"
+	"github.com/grantd/grantd/tests/process"
 )
 
 // TestMain also is the program that runs the processes of strategies.
@@ -50,6 +51,10 @@ func named[T any](t *testing.T, all []T, nameOf func(T) string, names ...string)
 
 func measure(t *testing.T, scenario string, strategies ...string) *Report {
 	t.Helper()
+	process.NeedsMoreThanGo(t)
+	if testing.Short() {
+		t.Skip("it starts databases; run it without -short")
+	}
 	report, err := Run(t.Context(), Config{
 		Program: os.Args[0], Kills: 2,
 		Strategies: named(t, Strategies(), func(s Strategy) string { return s.Name }, strategies...),
@@ -57,6 +62,9 @@ func measure(t *testing.T, scenario string, strategies ...string) *Report {
 	})
 	if err != nil {
 		t.Fatal(err)
+	}
+	if left := report.Tables[0].LeftOut; len(left) > 0 {
+		process.Missing(t, "strategies are left out: %v", left)
 	}
 	return report
 }

@@ -1,8 +1,7 @@
 // Package tests tests grantd as a whole. It runs grantd's binary against authorization
 // servers from other projects, and the dashboard in a real browser. It compares the demo
-// provider with one of those servers. It checks which package may import which, and runs
-// the commands and follows the links in the documents. The tests of a single package are
-// beside its code.
+// provider with one of those servers. It runs the commands in the documents. The tests of a
+// single package are beside its code.
 package tests
 
 import (

@@ -78,21 +78,26 @@ var (
 	onlyMake   = regexp.MustCompile(`^make ([a-z-]+)\n$`)
 )
 
+func TestEveryCommandInTheREADMEWorks(t *testing.T) {
+	t.Parallel()
+	runCommandsOf(t, "README.md")
+}
+
 func TestEveryCommandInTheDocumentsWorks(t *testing.T) {
 	t.Parallel()
 	process.Need(t, "curl")
 	process.Need(t, "jq")
 	process.Need(t, "python3")
+	runCommandsOf(t, slices.DeleteFunc(documents(t), func(name string) bool { return name == "README.md" })...)
+}
+
+func runCommandsOf(t *testing.T, names ...string) {
 	makefile, err := os.ReadFile("../Makefile")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range documents(t) {
-		text, err := os.ReadFile(filepath.Join("..", name))
-		if err != nil {
-			t.Fatal(err)
-		}
-		blocks := fenced(string(text))
+	for _, name := range names {
+		blocks := fenced(read(t, name))
 		if !slices.ContainsFunc(blocks, func(b block) bool { return b.info == "sh" }) {
 			continue
 		}
@@ -142,6 +147,14 @@ func TestEveryCommandInTheDocumentsWorks(t *testing.T) {
 	}
 }
 
+// read returns a file of the checkout.
+func read(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("..", name))
+	mustDo(t, err)
+	return string(text)
+}
+
 // documents are the Markdown files that users and contributors read.
 func documents(t *testing.T) []string {
 	t.Helper()
@@ -161,11 +174,7 @@ func documents(t *testing.T) []string {
 func TestConfigurationsInTheDocumentsAreRight(t *testing.T) {
 	found := 0
 	for _, name := range documents(t) {
-		text, err := os.ReadFile(filepath.Join("..", name))
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, b := range fenced(string(text)) {
+		for _, b := range fenced(read(t, name)) {
 			if b.info != "yaml" {
 				continue
 			}
@@ -182,11 +191,7 @@ func TestConfigurationsInTheDocumentsAreRight(t *testing.T) {
 
 func TestShellCommandsInTheDocumentsAreFencedAsSh(t *testing.T) {
 	for _, name := range documents(t) {
-		text, err := os.ReadFile(filepath.Join("..", name))
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, b := range fenced(string(text)) {
+		for _, b := range fenced(read(t, name)) {
 			if slices.Contains([]string{"bash", "shell", "console", "zsh", "shell-session"}, b.info) || strings.HasPrefix(b.info, "sh ") && b.info != "sh by-hand" && (b.info != "sh kubernetes" || name != "docs/kubernetes.md") {
 				t.Errorf("%s:%d: a block is fenced as %q; write sh, so that a test runs it, or text", name, b.line, b.info)
 			}
@@ -252,7 +257,7 @@ func newReader(t *testing.T) *reader {
 func (r *reader) makeCluster(checkout string) {
 	r.t.Helper()
 	script := filepath.Join(r.dir, "scripts", "cluster")
-	text := fmt.Sprintf("#!/bin/sh\nGRANTD_CLUSTER_DEMO=127.0.1.100:8421 GRANTD_CLUSTER_DIR=%q exec %q \"$@\"\n", filepath.Join(r.dir, ".cluster"), filepath.Join(checkout, "scripts", "cluster"))
+	text := fmt.Sprintf("#!/bin/sh\nGRANTD_CLUSTER_DEMO=127.0.1.100:8421 GRANTD_BIN=%q GRANTD_CLUSTER_DIR=%q exec %q \"$@\"\n", grantdBinary(r.t), filepath.Join(r.dir, ".cluster"), filepath.Join(checkout, "scripts", "cluster"))
 	err := os.Mkdir(filepath.Dir(script), 0o700)
 	if err = errors.Join(err, os.WriteFile(script, []byte(text), 0o700)); err != nil {
 		r.t.Fatal(err)

@@ -1,4 +1,4 @@
-// `make test` runs ESLint from the top of the checkout, so the paths here begin there.
+// `make test-clients` runs ESLint from the top of the checkout, so the paths here begin there.
 import js from '@eslint/js'
 import { defineConfig } from 'eslint/config'
 import typescript from 'typescript-eslint'

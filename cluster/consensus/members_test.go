@@ -3,6 +3,7 @@ package consensus
 import (
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -165,6 +166,8 @@ func TestReplicasAreReplacedUnderWrites(t *testing.T) {
 	})
 }
 
+var replacementSeed = flag.Uint64("replacement.seed", 1, "the seed for the moments of crashes during a replacement")
+
 // TestCrashInAnyStepOfAReplacementLosesNothing: in each step the leader, or the
 // node that the step is about, is killed at a random moment, and comes back.
 func TestCrashInAnyStepOfAReplacementLosesNothing(t *testing.T) {
@@ -172,10 +175,11 @@ func TestCrashInAnyStepOfAReplacementLosesNothing(t *testing.T) {
 	if testing.Short() {
 		steps, times = steps[:1], 1
 	}
+	seeds := rand.New(rand.NewPCG(*replacementSeed, 0))
 	for _, at := range steps {
 		for _, who := range []string{"leader", "target"} {
 			for range times {
-				seed := rand.Uint64()
+				seed := seeds.Uint64()
 				t.Run(fmt.Sprintf("%s/%s/seed=%d", at, who, seed), func(t *testing.T) {
 					synctest.Test(t, func(t *testing.T) { crashInStep(t, at, who, rand.New(rand.NewPCG(seed, 1))) })
 				})

@@ -92,7 +92,7 @@ func (c *cluster) leads(name string, term uint64) {
 	c.leader, c.term = name, term
 }
 
-func TestAnyNodeAnswersAnyRequest(t *testing.T) {
+func TestAnyRouterAnswersAnyRequest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t)
 		c.nodes["n2"].act = owns

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/grantd/grantd/tests/process"
 )
 
 // shells are programs that print what their shell offers after $TYPED, with the script in $SCRIPT.
@@ -27,9 +29,7 @@ zpty -d z`},
 func TestShellsComplete(t *testing.T) {
 	for shell, program := range shells {
 		t.Run(shell, func(t *testing.T) {
-			if _, err := exec.LookPath(shell); err != nil {
-				t.Skip(shell + " is not installed")
-			}
+			process.Need(t, shell)
 			out := runWith(nil, "", "completion", shell)
 			script := filepath.Join(t.TempDir(), "_grantd")
 			if err := os.WriteFile(script, []byte(out.stdout), 0o600); err != nil {

@@ -14,6 +14,7 @@ import (
 // TestAnOldAdminKeyFileBringsNoOldKeyBack restarts a node of a cluster several times. Its key
 // file is lost, then replaced, then the old file is put back by mistake, and then on purpose.
 func TestAnOldAdminKeyFileBringsNoOldKeyBack(t *testing.T) {
+	slow(t)
 	c := onSockets(t)["n1"]
 	c.Cluster.BootstrapExpect, c.Cluster.Join, c.HTTP.Drain = 1, nil, 0
 	const other = "the-other-admin-key-of-this-test"

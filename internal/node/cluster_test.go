@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
@@ -30,6 +31,15 @@ func long(t *testing.T) {
 	t.Helper()
 	if testing.Short() {
 		t.Skip("a cluster lives for long; run it without -short")
+	}
+}
+
+// slow marks tests that take seconds, and in which much runs concurrently. -short skips them, except
+// under the race detector.
+func slow(t *testing.T) {
+	t.Helper()
+	if build, ok := debug.ReadBuildInfo(); !ok || !slices.Contains(build.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
+		long(t)
 	}
 }
 

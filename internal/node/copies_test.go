@@ -370,6 +370,7 @@ func (c *copies) gaveUp(hosts ...string) (all []string) {
 // TestANodeNeverLosesAgainstItsOwnMark: it is killed at any moment around the write of its mark, and
 // starts again at once.
 func TestANodeNeverLosesAgainstItsOwnMark(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	c := newCopies(t, newMeeting(t), "crashes")
 	c.runs("n1")
@@ -403,6 +404,7 @@ func TestANodeNeverLosesAgainstItsOwnMark(t *testing.T) {
 
 // TestNodesWithOnePrefixLeaveEachOtherAlone, although each cluster should have its own.
 func TestNodesWithOnePrefixLeaveEachOtherAlone(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	service := newMeeting(t)
 	one := newCopies(t, service, "common")

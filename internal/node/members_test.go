@@ -77,6 +77,7 @@ func calm(t *testing.T, c *nodetest.Cluster, load *nodetest.Load) {
 
 // TestAClusterGrowsAndShrinksUnderLoad: the cluster has three nodes, then five, then three.
 func TestAClusterGrowsAndShrinksUnderLoad(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	const shards = 8
 	synctest.Test(t, func(t *testing.T) {

@@ -63,6 +63,7 @@ func TestGrantThatTwoTenantsHoldIsRevokedWithTheLast(t *testing.T) {
 // A list names one refresh token for several accounts, and is imported at all nodes at once.
 // If two accounts presented it, the provider would end the grant for both.
 func TestARefreshTokenIsImportedForOneAccountOfTheCluster(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		const lifetime = time.Minute

@@ -92,6 +92,7 @@ var unhurried = consensus.Timing{Heartbeat: 3 * time.Second, Election: 3 * time.
 // TestNodesOnRealSockets runs three nodes as a program runs them. One of them gets SIGTERM
 // while callers send requests to the nodes that are ready, and no request fails.
 func TestNodesOnRealSockets(t *testing.T) {
+	slow(t)
 	configs := onSockets(t)
 	nodes := make(map[string]*node.Node)
 	stop := func(n *node.Node) error {

@@ -106,6 +106,7 @@ func TestWebhooksSurviveTheCrashOfANode(t *testing.T) {
 // TestWebhooksSurviveTheDeathOfTheirOwner does the same to a cluster, where the shards get
 // another owner.
 func TestWebhooksSurviveTheDeathOfTheirOwner(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	const accounts = 40
 	synctest.Test(t, func(t *testing.T) {
@@ -232,6 +233,7 @@ func TestDeliveriesAreListedAndReplayedAtAnyNode(t *testing.T) {
 // TestANodeThatStopsSendsNothingTwice: it records the results of messages under way before it
 // hands its shards over.
 func TestANodeThatStopsSendsNothingTwice(t *testing.T) {
+	slow(t)
 	t.Parallel()
 	const accounts = 16
 	synctest.Test(t, func(t *testing.T) {
@@ -289,6 +291,7 @@ func TestRefreshesAreToldToWhoAsks(t *testing.T) {
 // TestWebhooksReachNoPrivateAddressUnlessItIsAllowed sends over real sockets, as
 // the node does.
 func TestWebhooksReachNoPrivateAddressUnlessItIsAllowed(t *testing.T) {
+	slow(t)
 	hits := 0
 	srv := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { hits++ }))
 	defer srv.Close()

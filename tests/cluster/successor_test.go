@@ -17,9 +17,6 @@ import (
 	"github.com/grantd/grantd/tests/process"
 )
 
-// withGreetings is the released version whose nodes notice copies of themselves.
-const withGreetings = "de240dbb70d6a8ec72570a9841ffe34750979a88 health: one function for the shares of a day; sums of reports stand beside them"
-
 // TestLostNodesThatReturnEndNoGrant: two of three nodes are lost while accounts are refreshed. The
 // cluster is restored from the third and takes over, and the two start again with their data. One of
 // them has an earlier version. The only grants that may end are those whose newest refresh token the
@@ -32,7 +29,11 @@ func TestLostNodesThatReturnEndNoGrant(t *testing.T) {
 		total, err = strconv.Atoi(given)
 		must(t, err)
 	}
-	before, now := grantdOf(t, withGreetings, "./cmd/grantd"), process.GrantdBinary(t)
+	earlier, reason := newestRelease, "this cluster has a successor"
+	if long() { // The second release knows no successors, but it notices copies of itself.
+		earlier, reason = secondRelease, "another process runs under this node's name"
+	}
+	before, now := earlier.program(t), process.GrantdBinary(t)
 	// Access tokens live long enough for the machine to refresh all accounts in that time.
 	ttl := accessTTL + time.Duration(total)*10*time.Millisecond
 	c := newClusterOf(t, ttl)
@@ -82,7 +83,7 @@ func TestLostNodesThatReturnEndNoGrant(t *testing.T) {
 	}
 
 	returned := []*refusal{lost[0].refused(), lost[1].refused()}
-	for i, words := range []string{"another process runs under this node's name", "this cluster has a successor"} {
+	for i, words := range []string{reason, "this cluster has a successor"} {
 		if why := returned[i].why(); !strings.Contains(why, words) {
 			t.Errorf("%s ends with: %s", lost[i].name, why)
 		}

@@ -95,10 +95,14 @@ func newFolder(t testing.TB) folder {
 	if err != nil {
 		t.Fatal(err)
 	}
+	process.NeedsMoreThanGo(t)
+	if testing.Short() {
+		t.Skip("it starts a database; run it without -short")
+	}
 	return folder{f, t}
 }
 
-// find returns the path of a program. If it is not installed, the test is skipped.
+// find returns the path of a program. If it is not installed, it calls [process.Missing].
 func (f folder) find(name string) string {
 	f.t.Helper()
 	path, err := service.Find(name)
@@ -106,11 +110,11 @@ func (f folder) find(name string) string {
 	return path
 }
 
-// must ends the test if there is an error. If a program is not installed, the test is skipped.
+// must ends the test if there is an error. If a program is not installed, it calls [process.Missing].
 func (f folder) must(err error) {
 	f.t.Helper()
 	if errors.Is(err, service.ErrMissing) {
-		f.t.Skipf("%v; make deps installs it", err)
+		process.Missing(f.t, "%v; make deps installs it", err)
 	}
 	if err != nil {
 		f.t.Fatal(err)

@@ -11,7 +11,7 @@ import (
 )
 
 // FollowEveryReport is for the environment of a node whose callers report tokens in order to have them
-// refreshed all the time. Released versions do not know it, and need not.
+// refreshed all the time.
 const FollowEveryReport = "GRANTD_REFRESH_PROMPT_REPORTS=1000000"
 
 // Process is a running program.

@@ -26,23 +26,23 @@ var nodeMajor = sync.OnceValues(func() (int, error) {
 })
 
 // NeedNode returns the path of Node.js. If it is not installed or too old for the scripts,
-// the test is skipped.
+// it calls [Missing].
 func NeedNode(t testing.TB) string {
 	t.Helper()
 	path := Need(t, "node")
 	if major, err := nodeMajor(); err != nil || major < 20 {
-		t.Skipf("Node.js 20 or newer is needed, not %d; make deps installs it: %v", major, err)
+		Missing(t, "Node.js 20 or newer is needed, not %d; make deps installs it: %v", major, err)
 	}
 	return path
 }
 
-// Node returns the command that runs a script in dir with Node.js. The test is skipped if
+// Node returns the command that runs a script in dir with Node.js. It calls [Missing] if
 // Node.js, or what the script imports, is not installed.
 func Node(ctx context.Context, t testing.TB, dir, script string) *exec.Cmd {
 	t.Helper()
 	cmd := exec.CommandContext(ctx, NeedNode(t), script)
 	if _, err := os.Stat(filepath.Join(dir, "node_modules")); err != nil {
-		t.Skipf("the npm packages of %s are not installed; make deps installs them: %v", script, err)
+		Missing(t, "the npm packages of %s are not installed; make deps installs them: %v", script, err)
 	}
 	cmd.Dir = dir
 	return cmd

@@ -1,4 +1,4 @@
-package tests
+package sources
 
 import (
 	"go/ast"
@@ -60,7 +60,7 @@ func sources(t *testing.T) []source {
 
 // parsed parses the files once for all tests.
 var parsed = sync.OnceValues(func() ([]source, error) {
-	root, err := filepath.Abs("..")
+	root, err := filepath.Abs("../..")
 	if err != nil {
 		return nil, err
 	}

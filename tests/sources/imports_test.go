@@ -1,4 +1,4 @@
-package tests
+package sources
 
 import (
 	"bytes"
@@ -12,6 +12,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/grantd/grantd/tests/process"
 )
 
 const modulePath = "github.com/grantd/grantd"
@@ -166,6 +168,9 @@ func packages(t *testing.T) map[string]pkg {
 
 // listed lists the packages once for all tests.
 var listed = sync.OnceValues(func() (map[string]pkg, error) {
+	if err := process.DependsOn("../.."); err != nil {
+		return nil, err
+	}
 	cmd := exec.Command("go", "list", "-e", "-json=ImportPath,Name,Doc,Dir,Imports,GoFiles,TestGoFiles,XTestGoFiles,IgnoredGoFiles", modulePath+"/...")
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr

@@ -1,6 +1,7 @@
-package tests
+package sources
 
 import (
+	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
@@ -17,22 +18,13 @@ var link = regexp.MustCompile(`\]\(([^)\s:]+)\)(?:: ` + "`([A-Za-z]+)`" + `)?`)
 // TestLinksInTheDocumentsLeadSomewhere also checks names that follow a link to a Go file,
 // as in docs/architecture.md.
 func TestLinksInTheDocumentsLeadSomewhere(t *testing.T) {
-	designs, err := filepath.Glob("../*/*/DESIGN.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	more, err := filepath.Glob("../*/DESIGN.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	deep, err := filepath.Glob("../*/*/*/DESIGN.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	more = append(more, deep...)
-	names := documents(t)
-	for _, d := range slices.Concat(designs, more) {
-		names = append(names, strings.TrimPrefix(filepath.ToSlash(d), "../"))
+	names := []string{"README.md", "CONTRIBUTING.md"}
+	for _, pattern := range []string{"docs/*.md", "docs/*/*.md", "*/DESIGN.md", "*/*/DESIGN.md", "*/*/*/DESIGN.md"} {
+		files, err := fs.Glob(os.DirFS("../.."), pattern)
+		if err != nil {
+			t.Fatal(err)
+		}
+		names = append(names, files...)
 	}
 	found := 0
 	for _, name := range names {
@@ -43,7 +35,7 @@ func TestLinksInTheDocumentsLeadSomewhere(t *testing.T) {
 			if file != "" {
 				target = path.Join(path.Dir(name), file)
 			}
-			info, err := os.Stat(filepath.Join("..", target))
+			info, err := os.Stat(filepath.Join("../..", target))
 			switch {
 			case err != nil:
 				t.Errorf("%s links to %s, which is not there", name, target)
@@ -62,7 +54,7 @@ func TestLinksInTheDocumentsLeadSomewhere(t *testing.T) {
 // read returns a file of the checkout.
 func read(t *testing.T, name string) string {
 	t.Helper()
-	b, err := os.ReadFile(filepath.Join("..", name))
+	b, err := os.ReadFile(filepath.Join("../..", name))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -112,7 +104,7 @@ func TestPackageCommentsNameFilesThatAreThere(t *testing.T) {
 		}
 		for _, name := range file.FindAllString(s.file.Doc.Text(), -1) {
 			found++
-			if _, err := os.Stat(filepath.Join("..", path.Dir(s.name), name)); err != nil {
+			if _, err := os.Stat(filepath.Join("../..", path.Dir(s.name), name)); err != nil {
 				t.Errorf("%s names %s, which is not beside it", s.name, name)
 			}
 		}

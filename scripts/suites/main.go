@@ -1,0 +1,108 @@
+// Command suites runs grantd's test suites one after the other, and prints a summary. Run it
+// through make, which sets the flags of the build and installs programs.
+//
+// Its arguments are names of suites. "go" stands for the suites that need Go alone, and "rest" for
+// the others. Without arguments, it lists the suites.
+//
+// table.go has the suites, plan.go finds their tests, and report.go reads the results.
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"time"
+)
+
+func main() {
+	if err := run(os.Args[1:], os.Stdout); err != nil {
+		fmt.Fprintln(os.Stderr, "suites:", err)
+		os.Exit(1)
+	}
+}
+
+func run(names []string, out io.Writer) error {
+	if len(names) == 0 {
+		for _, s := range suites {
+			fmt.Fprintf(out, "  make test-%-11s %s\n", s.name, s.about)
+		}
+		return nil
+	}
+	chosen, err := choose(suites, names)
+	if err != nil {
+		return err
+	}
+	tests, err := findTests(".")
+	if err != nil {
+		return err
+	}
+	if err := assign(suites, tests); err != nil {
+		return err
+	}
+	var reports []*report
+	for _, s := range chosen {
+		fmt.Fprintf(out, "== %s: %s\n", s.name, s.about)
+		reports = append(reports, s.run(tests, out))
+	}
+	return summarise(reports, out)
+}
+
+// choose returns the named suites in the order of the table, each once.
+func choose(all []*suite, names []string) ([]*suite, error) {
+	for _, name := range names {
+		if !slices.ContainsFunc(all, func(s *suite) bool { return s.isCalled(name) }) {
+			return nil, fmt.Errorf("there is no suite %q; make help lists the suites", name)
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(s *suite) bool { return !slices.ContainsFunc(names, s.isCalled) }), nil
+}
+
+func (s *suite) isCalled(name string) bool {
+	return name == s.name || name == "go" && s.goAlone || name == "rest" && !s.goAlone
+}
+
+// run runs the suite once. Nothing is retried.
+func (s *suite) run(tests []test, out io.Writer) *report {
+	r, began := newReport(s, out), time.Now()
+	if s.command != "" {
+		words := strings.Fields(s.command)
+		cmd := exec.Command(words[0], words[1:]...)
+		cmd.Stdout, cmd.Stderr = out, out
+		r.finish(cmd.Run())
+	} else {
+		r.finish(s.goTest(tests, r))
+	}
+	r.took = time.Since(began)
+	return r
+}
+
+func (s *suite) goTest(tests []test, r *report) error {
+	selection, err := s.selection(tests)
+	if err != nil {
+		return err
+	}
+	// The linters include go vet. The time-out only ends a test that hangs.
+	cmd := exec.Command("go", slices.Concat([]string{"test", "-json", "-vet=off", "-timeout=40m"}, s.flags, selection)...)
+	cmd.Env, cmd.Stderr = append(os.Environ(), s.environment()...), os.Stderr
+	events, err := cmd.StdoutPipe()
+	if err != nil {
+		return err
+	}
+	if err := cmd.Start(); err != nil {
+		return err
+	}
+	return errors.Join(r.read(events), cmd.Wait())
+}
+
+// environment returns the suite's variables. Package tests/process reads TEST_PROGRAMS.
+func (s *suite) environment() []string {
+	programs := "TEST_PROGRAMS=all"
+	if s.goAlone {
+		programs = "TEST_PROGRAMS=none"
+	}
+	return append([]string{programs}, s.env...)
+}

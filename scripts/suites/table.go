@@ -1,0 +1,88 @@
+package main
+
+// suite is a group of tests that one go test runs, or a command.
+type suite struct {
+	name, about string
+	// goAlone is set for the suites of make test.
+	goAlone bool
+	// tests selects the suite's tests. If several suites select a test, the most precise pattern gets it.
+	// Slow packages come first, so that nothing is waited for at the end.
+	tests []pattern
+	// repeats names the suites whose tests this one runs again with other flags. It has no tests of its own then.
+	repeats    []string
+	env, flags []string
+	command    string
+}
+
+var (
+	// Collecting garbage less often saves a fifth of the time. Suites that start grantd keep the default,
+	// because that process would inherit the setting.
+	lessGarbageCollection = []string{"GOGC=400"}
+	// Goroutines in virtual time mostly wake each other, which costs a third more across processors.
+	// And the race detector of Go 1.26 can crash when two processors fire timers of one bubble.
+	oneProcessor = []string{"-cpu=1", "-parallel=4"}
+	// Tests of real processes mostly wait.
+	fourAtATime = []string{"-parallel=4"}
+)
+
+// suites run one after the other, so that no simulation takes the processors from a test in real time.
+var suites = []*suite{
+	{
+		name: "packages", about: "the tests beside the code", goAlone: true,
+		env: lessGarbageCollection, flags: []string{"-p=3", "-parallel=4"},
+		tests: []pattern{
+			// These tests of internal/node run in real time.
+			"internal/node:TestNodesOnRealSockets", "internal/node:TestOneCopyOfASingleNodeGoesOn", "internal/node:TestTheClockOfTheBucketIsBehind",
+			"internal/node:TestANodeNeverLosesAgainstItsOwnMark", "internal/node:TestNodesWithOnePrefixLeaveEachOtherAlone",
+			"internal/node:TestTheLaterOfTwoTakeoversWins", "internal/node:TestAnOldAdminKeyFileBringsNoOldKeyBack",
+			"storage", "internal/cli", "...",
+		},
+	},
+	{
+		name: "simulations", about: "nodes and clusters in virtual time, with fixed seeds", goAlone: true,
+		env: lessGarbageCollection, flags: oneProcessor,
+		tests: []pattern{"tests/sim", "internal/node", "actors", "cluster/consensus", "cluster/placement"},
+	},
+	{
+		name: "smoke", about: "the real program: the README, kills, three nodes, released data", goAlone: true, flags: fourAtATime,
+		tests: []pattern{
+			"tests/kill:TestKilledNodeKeepsItsPromises", "tests/kill:TestSearchFindsEverySecretWhereverItStands",
+			"tests/released:Test*ReleasedData*", "tests/released:TestReleasedInterfaceIsStillThere", "tests/released:TestWhatTheNewestReleaseLacksIsGated",
+			"tests/cluster:TestNoRequestFailsWhenNodesAreStopped", "tests:TestEveryCommandInTheREADMEWorks",
+		},
+	},
+	{name: "lint", about: "gofmt and golangci-lint", command: "make --no-print-directory format golangci"},
+	{
+		name: "race", about: "the short tests of concurrent code, with the race detector", repeats: []string{"packages", "simulations"},
+		env:   append([]string{"GORACE=atexit_sleep_ms=0"}, lessGarbageCollection...), // Otherwise each process sleeps for a second at its end.
+		flags: append([]string{"-race", "-short"}, oneProcessor...),
+		tests: []pattern{
+			"internal/node", "actors/...", "tests/sim", "cluster/...", "storage/...", "envelope/...", "wire/...", "client/...", "bench/...",
+			"internal/accountfile/nango", "internal/audit", "internal/backup/...", "internal/cli/...", "internal/connect", "internal/events/...",
+			"internal/integrationcheck", "internal/mcpgateway", "internal/model/listing", "internal/monitoring/...", "internal/oauth/...",
+			"internal/outgoing", "internal/proxy", "internal/registry/...", "internal/web/...",
+		},
+	},
+	{
+		name: "system", about: "real nodes with outside servers, databases and faults, and the manual's commands", flags: []string{"-p=3", "-parallel=4"},
+		tests: []pattern{
+			"tests", "tests/cluster", "tests/chaos", "tests/kill", "tests/authserver",
+			"bench:TestOnlyALockSavesTheGrant", "bench:TestKilledProcessesStartAgain", "bench:TestOthersAnswerForAProcessThatStaysAway",
+			"internal/accountfile/database:TestPostgres", "internal/accountfile/database:TestMariaDB",
+			"internal/cli:TestImportFromPostgres", "internal/cli:TestMariaDB*", "internal/cli:TestNoGrantIsLostWhileAccountsChangeSides", "internal/cli:TestShellsComplete",
+		},
+	},
+	{
+		name: "browser", about: "the dashboard and the pages for customers, in Chromium", flags: fourAtATime,
+		tests: []pattern{
+			"tests:Test*InABrowser", "tests:TestComponentInFrameworks", "tests:TestFormsWithAPasswordManager", "tests:TestPeopleSignInAtARealIssuer",
+			"tests:TestAgentsAskToConnect", "tests/cluster:Test*InABrowser*",
+		},
+	},
+	{name: "clients", about: "the three clients, with their linters and type checkers", flags: fourAtATime, tests: []pattern{"tests/sdk"}},
+	{name: "deploy", about: "packages, the container image and Kubernetes", flags: fourAtATime, tests: []pattern{"tests/kubernetes", "tests/release"}},
+	{
+		name: "upgrade", about: "programs written for earlier releases, and the upgrade from the newest one", flags: fourAtATime,
+		tests: []pattern{"tests/cluster:TestNodesAreUpgradedOneByOne", "tests/cluster:TestEveryRecordSurvivesMixedVersions", "tests/released"},
+	},
+}
