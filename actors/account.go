@@ -7,7 +7,6 @@ import (
 
 	"github.com/asynkron/protoactor-go/actor"
 
-	"github.com/grantd/grantd/actors/limiter"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -103,7 +102,6 @@ func (a *account) refuse(m message, err error) {
 	m.refuse(err)
 	a.lookup = nil
 	if j := a.job; j != nil && !j.suspended {
-		j.releaseSlot(a.shard.sys, limiter.Outcome{})
 		j.end(a.shard.sys)
 		a.job = nil
 		if j.scheduled {

@@ -34,7 +34,7 @@ func (sh *shard) call(rec *model.Account, j *job, deadline time.Time) {
 	}
 	ans := &answer{Attempt: j.claim.Attempt, Ref: rec.Ref, Generation: rec.NextGeneration(), At: time.Now().UTC(), Failure: failure}
 	sys.counters.count(failure)
-	j.releaseSlot(sys, outcome)
+	j.permit.Done(outcome, time.Now())
 	sh.deliver(rec, j, grant, ans)
 }
 

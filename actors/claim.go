@@ -18,7 +18,7 @@ import (
 // claim commits the right to send one request, and sends it. Without a claim, the job ends.
 func (a *account) claim(j *job) {
 	if claimed, err := a.commitClaim(j); !claimed {
-		a.release(j, err)
+		a.finish(j, err)
 		return
 	}
 	sys := a.shard.sys

@@ -26,9 +26,17 @@ type declinedStreak struct {
 }
 
 // isDeclined reports whether a request has failed in a way that leaves no doubt about the credential, and no
-// request under way at the provider. f must not have passed [downgradeAmbiguous].
+// request under way at the provider, and is no throttle. f must not have passed [downgradeAmbiguous].
 func isDeclined(f *model.Failure, grant *model.Grant) bool {
-	return f.Class == model.Transient && grant.RefreshToken.IsZero()
+	return f.Class == model.Transient && grant.RefreshToken.IsZero() && !isThrottle(f)
+}
+
+// isThrottle reports whether a temporary failure may mean that the provider gets too many requests, and does
+// not say when the next one is welcome. Providers say so with 429, or with a code of their own and a status
+// such as 200 or 400. They may count refused requests too, so early retries would prolong the failure.
+func isThrottle(f *model.Failure) bool {
+	serverFails := f.Status == 0 || f.Status >= 500 || f.Code == "server_error" || f.Code == "temporarily_unavailable"
+	return f.RetryAfter == 0 && (f.Status == limiter.TooManyRequests || !serverFails)
 }
 
 // noteOutcome updates the streak after the outcome of a job is stored. f is nil if the job has not failed.
@@ -75,7 +83,7 @@ func (a *account) backingOff(in *registry.Integration, reason string, until, now
 // limiterRequest describes the account's refresh to the limiter.
 func (a *account) limiterRequest(in *registry.Integration, urgent bool) limiter.Request {
 	return limiter.Request{
-		Account: a.rec, Urgent: urgent, LacksToken: a.wantsEarlyRetry(in),
+		Tenant: a.ref.Tenant, Account: a.rec, Urgent: urgent, LacksToken: a.wantsEarlyRetry(in),
 		SkipsBackoff: a.mayRetryEarly(in) && a.rec.NextRefreshAt.After(time.Now()),
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/grantd/grantd/actors/limiter"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry"
 )
@@ -25,9 +26,9 @@ func (s *System) exchangeNonExpiring(ctx context.Context, a model.Account) (afte
 	if err != nil {
 		return a, false
 	}
-	g, err := s.provider.Refresh(ctx, a.TokenRequest(model.Secret{}, old))
+	g, err := s.requestExchange(ctx, in, &a, old)
 	if err != nil {
-		code := "unknown"
+		code := limiter.NotSent
 		if f, ok := errors.AsType[*model.Failure](err); ok {
 			code = f.Code
 		}
@@ -58,6 +59,22 @@ func (s *System) exchangeNonExpiring(ctx context.Context, a model.Account) (afte
 	}
 	after = r.record()
 	return after, after.State == model.StateActive
+}
+
+// requestExchange asks the provider, under a permit like a refresh. The limiter learns of successes and outages.
+// It does not learn of refusals, because a provider may refuse an exchange to a client that works.
+func (s *System) requestExchange(ctx context.Context, in *registry.Integration, a *model.Account, old model.Secret) (model.Grant, error) {
+	permit, err := s.limiter.Wait(ctx, in, limiter.Request{Tenant: a.Tenant, Account: a, Urgent: true})
+	if err != nil {
+		return model.Grant{}, err
+	}
+	g, err := s.provider.Refresh(ctx, a.TokenRequest(model.Secret{}, old))
+	var outcome limiter.Outcome
+	if f, failed := errors.AsType[*model.Failure](err); err == nil || failed && (f.Class == model.Transient || f.Class == model.Ambiguous) {
+		outcome = s.compareCustomers(in, a, f)
+	}
+	permit.Done(outcome, time.Now())
+	return g, err
 }
 
 // exchangeable reports whether the account holds such a token.

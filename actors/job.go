@@ -21,6 +21,7 @@ type job struct {
 	// generation is the one that the refresh replaces.
 	generation uint64
 	ticket     hold.Ticket
+	permit     limiter.Permit
 	// claim, started and timeout are set when the limiter has a place for the job. started is
 	// a time of the monotonic clock, and timeout how long the provider may take.
 	claim   *model.Claim
@@ -44,8 +45,7 @@ type job struct {
 	span trace.Span // nil: the refresh is not traced
 	// suspended: the job continues when a message brings it back to the actor.
 	suspended bool
-	// hasSlot is set while the job has a place in the limiter.
-	hasSlot, ended atomic.Bool
+	ended     atomic.Bool
 }
 
 // source says where the answer of a job comes from.
@@ -102,17 +102,13 @@ func (a *account) acquire(j *job, urgent bool) (placed bool, err error) {
 	sh, ref := a.shard, a.ref
 	req := a.limiterRequest(j.integration, urgent)
 	j.early = req.SkipsBackoff
-	placed, why := sh.sys.limiter.Acquire(j.integration, req, time.Now(), func() {
-		j.hasSlot.Store(true)
-		gone := func() { j.releaseSlot(sh.sys, limiter.Outcome{}); j.end(sh.sys) }
-		sh.send(admitted{jobStep{signal{ref, gone}, j}})
+	placed, why := sh.sys.limiter.Acquire(&j.permit, j.integration, req, time.Now(), func() {
+		sh.send(admitted{jobStep{signal{ref, func() { j.end(sh.sys) }}, j}})
 	})
 	if why != nil {
 		return false, why
 	}
-	if j.suspended = !placed; placed {
-		j.hasSlot.Store(true)
-	}
+	j.suspended = !placed
 	return placed, nil
 }
 
@@ -154,11 +150,11 @@ func (m admitted) apply(a *account) {
 	}
 	in, err := a.stillMayRefresh(j)
 	if err != nil {
-		a.release(j, err)
+		a.finish(j, err)
 		return
 	}
-	if why := a.shard.sys.limiter.Blocked(in, a.limiterRequest(in, len(a.waiters) > 0), j.integration.Broken, time.Now()); why != nil {
-		a.release(j, why)
+	if why := j.permit.Check(in, a.limiterRequest(in, len(a.waiters) > 0), time.Now()); why != nil {
+		a.finish(j, why)
 		return
 	}
 	a.claim(j)
@@ -172,12 +168,6 @@ func (a *account) stillMayRefresh(j *job) (*registry.Integration, error) {
 		return j.integration, err
 	}
 	return in, j.ticket.Check()
-}
-
-// release ends a job that sent nothing.
-func (a *account) release(j *job, err error) {
-	j.releaseSlot(a.shard.sys, limiter.Outcome{})
-	a.finish(j, err)
 }
 
 // finish ends a job. It answers the callers that wait from the present record, or with err
@@ -206,18 +196,12 @@ func (a *account) finish(j *job, err error) {
 	a.answerWaiters(err)
 }
 
-// releaseSlot gives the job's place in the limiter back, if it has one.
-func (j *job) releaseSlot(sys *System, o limiter.Outcome) {
-	if j.hasSlot.Swap(false) {
-		sys.limiter.Release(j.integration, o, time.Now())
-	}
-}
-
 // end ends the job, once. An answer that is not stored is left to the journal.
 func (j *job) end(sys *System) {
 	if j.ended.Swap(true) {
 		return
 	}
+	j.permit.Done(limiter.Outcome{}, time.Now())
 	j.ticket.Done(hold.Inconclusive, false)
 	if j.span != nil {
 		j.span.End()

@@ -89,15 +89,15 @@ func (a *account) verify(late time.Duration, finished func(error)) {
 // queueVerification waits for a place in the limiter.
 func (a *account) queueVerification(v *verification) {
 	sh, ref, in := a.shard, a.ref, v.integration
-	var req limiter.Request
+	req := limiter.Request{Tenant: ref.Tenant}
 	if !a.rec.Kind.Refreshes() {
 		req.Account = a.rec
 	}
 	m := verifyNow{signal{ref, func() {
-		sh.sys.limiter.Release(in, limiter.Outcome{}, time.Now())
+		v.permit.Done(limiter.Outcome{}, time.Now())
 		v.notifyScheduler(sh.sched.refused, ref)
 	}}, v}
-	switch acquired, why := sh.sys.limiter.Acquire(in, req, time.Now(), func() { sh.send(m) }); {
+	switch acquired, why := sh.sys.limiter.Acquire(&v.permit, in, req, time.Now(), func() { sh.send(m) }); {
 	case why != nil:
 		v.notifyScheduler(sh.sched.refused, ref)
 	case acquired:
@@ -134,6 +134,7 @@ func keyMayRecover(rec *model.Account) bool {
 // verification is what is known of an entered credential.
 type verification struct {
 	integration *registry.Integration
+	permit      limiter.Permit
 	reported    bool // a caller says that the API has refused the credential
 	// unscheduled is set if grantd itself asks outside the schedule: to compare customers, or after an edit.
 	unscheduled bool
@@ -195,7 +196,7 @@ func (sh *shard) askVerification(rec *model.Account, v *verification) {
 	if countsForBreaker(v.failure, in) && !rec.LacksRefreshToken() { // the limiter judges token endpoints by refreshes
 		outcome = sys.attributeVerification(rec, v)
 	}
-	sys.limiter.Release(in, outcome, time.Now())
+	v.permit.Done(outcome, time.Now())
 	sh.send(verified{signal{rec.Ref, func() { v.notifyScheduler(sh.sched.finished, rec.Ref) }}, rec.Generation, v})
 }
 

@@ -21,7 +21,7 @@ type answered struct {
 func (m answered) apply(a *account) {
 	m.job.answer = m.answer
 	if m.answer.Attempt == a.claimAttempt {
-		a.claimGone = time.Now()
+		a.claimGone, a.claimUnanswerable = time.Now(), gatewayLostRequest(m.answer.Failure)
 	}
 	a.commitOutcome(m.job)
 }

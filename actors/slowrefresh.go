@@ -56,12 +56,12 @@ type requestOverdue struct {
 // again, the account gives up its place in the schedule, and the integration's circuit
 // counts a failure. The request goes on.
 func (m requestOverdue) apply(a *account) {
-	j, sys := m.job, a.shard.sys
+	j := m.job
 	if a.job != j {
 		return
 	}
 	j.slow = true
-	sys.limiter.Overdue(j.integration, a.rec, time.Now())
+	j.permit.Overdue(time.Now())
 	j.ticket.Overdue()
 	if j.scheduled {
 		j.scheduled = false

@@ -34,9 +34,15 @@ type requestEnd struct {
 	// gone is when its process or connection had ended and the request was not on its way
 	// any more. Zero: that is not known. The provider may still work on it.
 	gone time.Time
-	// unanswerable: no answer can come any more, because the process has ended or nothing was
-	// sent.
+	// unanswerable: no answer can come any more, because the process has ended, nothing was
+	// sent, or a gateway has lost the request.
 	unanswerable bool
+}
+
+// gatewayLostRequest reports whether a gateway has said that its connection to the provider failed or ended.
+// After a gateway's timeout, such as 504, the provider may still be working on the request.
+func gatewayLostRequest(f *model.Failure) bool {
+	return f != nil && (f.Status == 502 || f.Status >= 520 && f.Status <= 523)
 }
 
 // maxTransitTime is how long a request may still be on its way after its process or connection

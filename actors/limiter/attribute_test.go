@@ -160,11 +160,12 @@ func TestDeadGrantsAmongManyDoNotPauseTheOthersAgainAndAgain(t *testing.T) {
 // A firewall may say for how long it refuses.
 func TestMarkedIntegrationIsProbedAfterRetryAfter(t *testing.T) {
 	l, in, now := New(usual(10)), &registry.Integration{ID: "x"}, time.Now()
-	if acquired, why := l.Acquire(in, Request{Urgent: true}, now, func() {}); !acquired {
+	var permit Permit
+	if acquired, why := l.Acquire(&permit, in, Request{Urgent: true}, now, func() {}); !acquired {
 		t.Fatal(why)
 	}
 	rec := model.Account{Ref: customer(1), Kind: model.KindOAuth2}
-	l.Release(in, Outcome{account: &rec, Failure: &model.Failure{Class: model.Misconfigured, RetryAfter: 10 * time.Minute}}, now)
+	permit.Done(Outcome{account: &rec, Failure: &model.Failure{Class: model.Misconfigured, RetryAfter: 10 * time.Minute}}, now)
 	in.Broken = true
 	if why := l.Accepts(in, now.Add(9*time.Minute)); why == nil || why.RetryAfter != time.Minute {
 		t.Errorf("after nine of ten minutes: %v", why)

@@ -3,6 +3,7 @@ package limiter
 import (
 	"cmp"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
@@ -13,14 +14,15 @@ import (
 
 // circuit is a circuit breaker, of an integration or of one host.
 type circuit struct {
-	failures  int                  // in a row
-	failed    affected             // by them
-	paused    affected             // by a Retry-After
-	openUntil time.Time            // the circuit is open, or the provider asked for a pause
-	opened    int                  // how often in a row the circuit opened
-	openedAt  time.Time            // the first of these times
-	probing   bool                 // one request tries whether the provider works again
-	provider  model.ProviderHealth // how the requests went
+	failures      int                  // in a row
+	failed        affected             // by them
+	paused        affected             // by a Retry-After
+	openUntil     time.Time            // the circuit is open, or the provider asked for a pause
+	opened        int                  // how often in a row the circuit opened
+	openedAt      time.Time            // the first of these times
+	probe         *Permit              // tries whether the provider works again; nil: none does
+	failedTenants []string             // those with failures in this row, at most enoughTenants
+	provider      model.ProviderHealth // how the requests went
 
 	askedUntil time.Time // the part of openUntil that the provider asked for
 	// early paces the probes for callers without a valid token. It is nil if the circuit has not opened, or if
@@ -29,8 +31,23 @@ type circuit struct {
 	doubtful bool
 }
 
+// enoughTenants that fail in a row show that the provider fails for everybody.
+const enoughTenants = 4
+
+// spares reports whether an open circuit lets a request pass because only a few other tenants have failed.
+// Those tenants would otherwise take all probes, and so keep the circuit open for everybody.
+func (c *circuit) spares(r Request) bool {
+	return c.opened > 0 && r.Tenant != "" && len(c.failedTenants) < enoughTenants && !slices.Contains(c.failedTenants, r.Tenant)
+}
+
+// awaitsProbe reports whether a request has to wait for the outcome of a probe.
+func (c *circuit) awaitsProbe(r Request) bool { return c.probe != nil && !c.spares(r) }
+
 // pauseEnd returns when the circuit lets a request pass.
 func (c *circuit) pauseEnd(r Request) time.Time {
+	if c.spares(r) {
+		return c.askedUntil
+	}
 	if r.LacksToken && c.early != nil {
 		return latest(c.early.next, c.askedUntil)
 	}
@@ -54,15 +71,15 @@ func (c *circuit) endEarlyProbes() {
 	c.early = nil
 }
 
-// closed says why no request may queue now; nil: one may.
-func (s *state) closed(in *registry.Integration, r Request, now time.Time, p Policy) *model.Unavailable {
+// refusal says why the integration takes no such request now, or returns nil.
+func (s *state) refusal(in *registry.Integration, r Request, now time.Time, p Policy) *model.Unavailable {
 	if in.Broken && now.Before(s.nextProbe) {
 		return misconfigured(in, s.nextProbe.Sub(now))
 	}
 	if until := s.pauseEnd(r); now.Before(until) {
 		return s.mark(paused(until.Sub(now)), r, now, p)
 	}
-	if s.probing {
+	if s.awaitsProbe(r) {
 		return s.mark(&model.Unavailable{Err: model.ErrProviderUnavailable, Reason: "provider is being probed after failures", RetryAfter: time.Second}, r, now, p)
 	}
 	return nil
@@ -85,7 +102,9 @@ type finding struct {
 	pause   time.Duration       // that the provider asked for, with limited and refused
 	reason  string              // of a failure
 	// declined is that of [Outcome].
-	declined bool
+	declined    bool
+	permit      *Permit       // of the request
+	brokenPause time.Duration // see [Policy.brokenPause]
 }
 
 type verdict uint8
@@ -151,6 +170,16 @@ func hostFailed(rec *model.Account, host catalog.AccountHost, f *model.Failure) 
 // marked because of refusals that do not mention the grant.
 const firewallProbes = 12
 
+// brokenPause returns the pause before the next probe of an integration whose client is refused. Like the
+// pause of a circuit, it grows with the length of the trouble.
+func (p Policy) brokenPause(in *registry.Integration, now time.Time) time.Duration {
+	least := p.BrokenProbe / firewallProbes
+	if !in.Broken {
+		return least
+	}
+	return min(max(now.Sub(in.Since)/outageShare, least), p.BrokenProbe)
+}
+
 // updateCircuits opens or closes the circuits of the integration and of the account's host.
 func (s *state) updateCircuits(f finding, now time.Time, p Policy) {
 	s.updateTenantStreak(f, now, p, rand.Float64())
@@ -159,18 +188,17 @@ func (s *state) updateCircuits(f finding, now time.Time, p Policy) {
 	}
 	switch f.verdict {
 	case unused:
-		s.probing = false
 	case healthy:
-		if s.early != nil { // An early probe can succeed before the pause is over.
+		if s.opened > 0 { // An early probe or a spared request can succeed before the pause is over.
 			s.openUntil = s.askedUntil
 		}
 		s.forgetFailures()
 		s.provider.Succeed(now)
 	case refused, firewall: // until the integration is marked broken on all nodes
 		s.forgetFailures()
-		wait := p.BrokenProbe
+		wait := f.brokenPause
 		if f.verdict == firewall { // accounts that would be accepted must not wait long behind others
-			wait /= firewallProbes
+			wait = p.BrokenProbe / firewallProbes
 		}
 		s.openUntil, s.nextProbe = now.Add(p.BreakerMin), now.Add(max(wait, min(f.pause, p.MaxRetryAfter)))
 	case refusesKeys: // An open circuit would also stop the check of a key that works.
@@ -186,12 +214,14 @@ func (s *state) updateCircuits(f finding, now time.Time, p Policy) {
 // limit, and the accounts of that customer back off by themselves.
 func (s *state) recordFailure(c *circuit, f finding, now time.Time, p Policy, mayOpen bool) {
 	c.provider.Fail(f.reason, now)
+	if len(c.failedTenants) < enoughTenants && !slices.Contains(c.failedTenants, f.account.Tenant) {
+		c.failedTenants = append(c.failedTenants, f.account.Tenant)
+	}
 	if !f.declined {
 		c.doubtful = true
 		c.endEarlyProbes()
 	}
 	if f.verdict == limited {
-		c.probing = false
 		several := s.addAffected(&c.paused, f, now)
 		if until := now.Add(min(f.pause, p.MaxRetryAfter)); mayOpen && several {
 			c.openUntil, c.askedUntil = latest(c.openUntil, until), latest(c.askedUntil, until)
@@ -200,7 +230,8 @@ func (s *state) recordFailure(c *circuit, f finding, now time.Time, p Policy, ma
 	}
 	c.failures++
 	several := s.addAffected(&c.failed, f, now)
-	if c.probing || mayOpen && several && c.failures >= p.BreakerFailures && !now.Before(c.openUntil) {
+	probeFailed := c.probe != nil && c.probe == f.permit
+	if probeFailed || c.probe == nil && mayOpen && several && c.failures >= p.BreakerFailures && !now.Before(c.openUntil) {
 		c.open(now, p)
 	}
 }
@@ -211,7 +242,6 @@ const outageShare = 4
 
 // open opens the circuit, for up to twice as long as before.
 func (c *circuit) open(now time.Time, p Policy) {
-	c.probing = false
 	if c.opened == 0 {
 		c.openedAt = now
 	}
@@ -252,19 +282,10 @@ func (s *state) addAffected(a *affected, f finding, now time.Time) (several bool
 	return a.several
 }
 
-// Overdue learns from a request that the provider has not answered for long. The request
-// keeps its place.
-func (l *Limiter) Overdue(in *registry.Integration, rec *model.Account, now time.Time) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	o := Outcome{account: rec, Failure: &model.Failure{Class: model.Ambiguous}}
-	l.state(in).updateCircuits(o.finding(in), now, l.policy)
-}
-
 func (s *state) forgetFailures() {
-	s.failures, s.opened, s.probing, s.doubtful = 0, 0, false, false
+	s.failures, s.opened, s.probe, s.doubtful = 0, 0, nil, false
 	s.endEarlyProbes()
-	s.failed, s.paused, s.failedHosts = affected{}, affected{}, nil
+	s.failed, s.paused, s.failedHosts, s.failedTenants = affected{}, affected{}, nil, nil
 	s.provider = model.ProviderHealth{Contact: model.Contact{Worked: s.provider.Worked}}
 }
 

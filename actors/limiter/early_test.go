@@ -50,7 +50,7 @@ func TestOnlyDeclinedRequestsAllowEarlyProbes(t *testing.T) {
 			s.updateCircuits(f, now, p)
 		}
 		now = now.Add(100 * time.Millisecond)
-		if caller, schedule := s.closed(in, Request{LacksToken: true}, now, p), s.closed(in, Request{}, now, p); (caller == nil) != c.caller || (schedule == nil) != c.schedule {
+		if caller, schedule := s.refusal(in, Request{LacksToken: true}, now, p), s.refusal(in, Request{}, now, p); (caller == nil) != c.caller || (schedule == nil) != c.schedule {
 			t.Errorf("%s: the caller gets %v, and the schedule %v", name, caller, schedule)
 		}
 	}

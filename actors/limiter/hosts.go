@@ -16,19 +16,13 @@ import (
 // provider's subdomains also count for the integration, but pause it only if many different hosts fail in
 // a row, because then the provider itself is down.
 
-const (
-	// maxFailingHosts bounds the circuits of one integration. If more hosts fail, the circuit with the
-	// oldest failure is dropped. The accounts of that host still back off by themselves.
-	maxFailingHosts = 1024
-	// hostProbeTime is how long the outcome of a probe is waited for before another probe may be sent. A
-	// request that takes longer is reported as overdue, which opens the circuit again.
-	hostProbeTime = 10 * time.Second
-)
+// maxFailingHosts bounds the circuits of one integration. If more hosts fail, the circuit with the
+// oldest failure is dropped. The accounts of that host still back off by themselves.
+const maxFailingHosts = 1024
 
 // hostCircuit is the circuit of a host that has failed since its last success.
 type hostCircuit struct {
 	circuit
-	probeUntil time.Time // when another probe may be sent
 	// shared is set once the failures have affected more than one customer.
 	shared bool
 	first  model.Ref // the account that failed first
@@ -43,16 +37,19 @@ func (l *Limiter) HostPause(in *registry.Integration, rec *model.Account, now ti
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	name, h := l.state(in).failingHost(in, rec)
-	return h.closed(name, Request{}, now, l.policy)
+	return h.refusal(name, Request{Tenant: rec.Tenant}, now, l.policy)
 }
 
-// closed says why no request to the host may queue now, or returns nil. h is nil for a host that works.
-func (h *hostCircuit) closed(name string, r Request, now time.Time, p Policy) *model.Unavailable {
+// refusal says why no request to the host may queue now, or returns nil. h is nil for a host that works.
+func (h *hostCircuit) refusal(name string, r Request, now time.Time, p Policy) *model.Unavailable {
 	if h == nil {
 		return nil
 	}
-	if until := latest(h.pauseEnd(r), h.probeUntil); now.Before(until) {
+	if until := h.pauseEnd(r); now.Before(until) {
 		return h.mark(hostPaused(name, until.Sub(now)), r, now, p)
+	}
+	if h.awaitsProbe(r) {
+		return h.mark(hostPaused(name, time.Second), r, now, p)
 	}
 	return nil
 }
@@ -88,7 +85,7 @@ func (s *state) updateHostCircuit(f finding, now time.Time, p Policy) finding {
 	if h == nil || now.Sub(h.provider.Failed) > providerHealthTTL && !now.Before(h.openUntil) {
 		h = s.addHost(f.host.Name, f.account)
 	}
-	h.probeUntil, h.shared = time.Time{}, h.shared || s.twoCustomers(f.account, h.first, now)
+	h.shared = h.shared || s.twoCustomers(f.account, h.first, now)
 	s.recordFailure(&h.circuit, f, now, p, true)
 	if f.host.OutsideProvider {
 		return finding{}

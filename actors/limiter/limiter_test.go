@@ -20,14 +20,27 @@ func usual(failures int) Policy {
 	}
 }
 
-// acquire appends the name to started when the request may be sent.
-func acquire(l *Limiter, in *registry.Integration, urgent bool, started *[]string, name string) *model.Unavailable {
-	start := func() { *started = append(*started, name) }
-	acquired, why := l.Acquire(in, Request{Urgent: urgent}, time.Now(), start)
-	if acquired {
+// requests are those of a test that have got a place.
+type requests struct {
+	names    []string
+	inFlight []*Permit
+}
+
+func (rs *requests) acquire(l *Limiter, in *registry.Integration, r Request, name string) *model.Unavailable {
+	p := new(Permit)
+	start := func() { rs.names, rs.inFlight = append(rs.names, name), append(rs.inFlight, p) }
+	placed, why := l.Acquire(p, in, r, time.Now(), start)
+	if placed {
 		start()
 	}
 	return why
+}
+
+// end ends the oldest request in flight.
+func (rs *requests) end(f finding) {
+	p := rs.inFlight[0]
+	rs.inFlight = rs.inFlight[1:]
+	p.done(f, time.Now())
 }
 
 func TestCircuitOpensAfterFailuresAndClosesAfterASuccess(t *testing.T) {
@@ -35,34 +48,34 @@ func TestCircuitOpensAfterFailuresAndClosesAfterASuccess(t *testing.T) {
 		p := usual(3)
 		l, in := New(p), &registry.Integration{ID: "x"}
 		defer l.Close()
-		var started []string
+		var started requests
 		for i := range 3 {
-			if err := acquire(l, in, true, &started, "r"); err != nil {
-				t.Fatalf("closed after %d failures: %v", len(started), err)
+			if err := started.acquire(l, in, Request{Urgent: true}, "r"); err != nil {
+				t.Fatalf("closed after %d failures: %v", len(started.names), err)
 			}
-			l.release(in, finding{verdict: failing, account: customer(i)}, time.Now())
+			started.end(finding{verdict: failing, account: customer(i)})
 		}
-		err := acquire(l, in, true, &started, "r")
+		err := started.acquire(l, in, Request{Urgent: true}, "r")
 		if err == nil || !errors.Is(err, model.ErrProviderUnavailable) || err.RetryAfter <= 0 {
 			t.Fatalf("after three failures: %v", err)
 		}
 		time.Sleep(err.RetryAfter)
-		if err := acquire(l, in, true, &started, "probe"); err != nil {
+		if err := started.acquire(l, in, Request{Urgent: true}, "probe"); err != nil {
 			t.Fatalf("probe refused: %v", err)
 		}
-		if err := acquire(l, in, true, &started, "r"); err == nil {
+		if err := started.acquire(l, in, Request{Urgent: true}, "r"); err == nil {
 			t.Fatal("a second request went beside the probe")
 		}
-		l.release(in, finding{verdict: failing, account: customer(0)}, time.Now())
+		started.end(finding{verdict: failing, account: customer(0)})
 		second := l.Accepts(in, time.Now())
 		if second == nil || second.RetryAfter < p.BreakerMin/2 {
 			t.Fatalf("after a failed probe: %v, want another pause", second)
 		}
 		time.Sleep(second.RetryAfter)
-		if err := acquire(l, in, true, &started, "probe"); err != nil {
+		if err := started.acquire(l, in, Request{Urgent: true}, "probe"); err != nil {
 			t.Fatalf("second probe refused: %v", err)
 		}
-		l.release(in, finding{verdict: healthy}, time.Now())
+		started.end(finding{verdict: healthy})
 		if err := l.Accepts(in, time.Now()); err != nil {
 			t.Errorf("after a good probe: %v", err)
 		}
@@ -96,10 +109,10 @@ func TestRetryAfterPausesTheWholeIntegration(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l, in := New(usual(10)), &registry.Integration{ID: "x"}
 		defer l.Close()
-		var started []string
+		var started requests
 		for i := range 2 {
-			_ = acquire(l, in, true, &started, "r")
-			l.release(in, finding{verdict: limited, account: customer(i), pause: 7 * time.Second}, time.Now())
+			_ = started.acquire(l, in, Request{Urgent: true}, "r")
+			started.end(finding{verdict: limited, account: customer(i), pause: 7 * time.Second})
 		}
 		if err := l.Accepts(in, time.Now()); err == nil || err.RetryAfter != 7*time.Second {
 			t.Fatalf("after Retry-After 7: %v", err)
@@ -124,12 +137,12 @@ func TestOneCustomersTroublePausesNobodyElse(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			l, in := New(usual(3)), &registry.Integration{ID: "x"}
 			defer l.Close()
-			var started []string
+			var started requests
 			for range 10 {
-				if err := acquire(l, in, true, &started, "r"); err != nil {
+				if err := started.acquire(l, in, Request{Urgent: true}, "r"); err != nil {
 					t.Fatalf("others have to wait: %v", err)
 				}
-				l.release(in, trouble, time.Now())
+				started.end(trouble)
 			}
 		})
 	}
@@ -139,10 +152,10 @@ func TestOneCustomersTroublePausesNobodyElse(t *testing.T) {
 func TestTwoCustomersWithTroublesOfTheirOwnPauseNobodyElse(t *testing.T) {
 	l, in := New(usual(10)), &registry.Integration{ID: "x"}
 	defer l.Close()
-	var started []string
+	var started requests
 	for _, trouble := range []finding{{verdict: failing, account: customer(1)}, {verdict: limited, account: customer(2), pause: time.Hour}} {
-		_ = acquire(l, in, true, &started, "r")
-		l.release(in, trouble, time.Now())
+		_ = started.acquire(l, in, Request{Urgent: true}, "r")
+		started.end(trouble)
 	}
 	if err := l.Accepts(in, time.Now()); err != nil {
 		t.Errorf("others have to wait: %v", err)
@@ -164,14 +177,14 @@ func TestOneTenantsTroublePausesNoOther(t *testing.T) {
 			}
 			works("other")
 			works("acme")
-			var started []string
+			var started requests
 			meet := func(account model.Ref) {
 				t.Helper()
-				if err := acquire(l, in, true, &started, "r"); err != nil {
+				if err := started.acquire(l, in, Request{Urgent: true}, "r"); err != nil {
 					t.Fatalf("others have to wait: %v", err)
 				}
 				trouble.account = account
-				l.release(in, trouble, time.Now())
+				started.end(trouble)
 			}
 			for i := range 10 {
 				meet(customer(i))
@@ -192,12 +205,12 @@ func whyShut(t *testing.T, trouble func(i int) finding) *model.Unavailable {
 	l, in := New(p), &registry.Integration{ID: "x"}
 	defer l.Close()
 	l.Attribute(in, &model.Account{Ref: model.Ref{Tenant: "other", ID: "crm"}}, nil, time.Now())
-	var started []string
+	var started requests
 	for i := range p.BreakerFailures {
-		if err := acquire(l, in, true, &started, "r"); err != nil {
+		if err := started.acquire(l, in, Request{Urgent: true}, "r"); err != nil {
 			t.Fatalf("closed after %d failures: %v", i, err)
 		}
-		l.release(in, trouble(i), time.Now())
+		started.end(trouble(i))
 	}
 	return l.Accepts(in, time.Now())
 }
@@ -251,19 +264,19 @@ func TestOneTenantsAccountsShowThatTheProviderIsDown(t *testing.T) {
 func TestCallersGoBeforeTheSchedule(t *testing.T) {
 	l, in := New(usual(10)), &registry.Integration{ID: "x", Entry: catalog.Provider{RateLimit: catalog.RateLimit{Concurrency: 1}}}
 	defer l.Close()
-	var started []string
+	var started requests
 	for _, r := range []struct {
 		name   string
 		urgent bool
 	}{{"first", false}, {"patient", false}, {"urgent", true}} {
-		if err := acquire(l, in, r.urgent, &started, r.name); err != nil {
+		if err := started.acquire(l, in, Request{Urgent: r.urgent}, r.name); err != nil {
 			t.Fatal(err)
 		}
 	}
-	l.release(in, finding{verdict: healthy}, time.Now())
-	l.release(in, finding{verdict: healthy}, time.Now())
-	if want := []string{"first", "urgent", "patient"}; len(started) != 3 || started[1] != want[1] || started[2] != want[2] {
-		t.Errorf("started %v, want %v", started, want)
+	started.end(finding{verdict: healthy})
+	started.end(finding{verdict: healthy})
+	if want := []string{"first", "urgent", "patient"}; len(started.names) != 3 || started.names[1] != want[1] || started.names[2] != want[2] {
+		t.Errorf("started %v, want %v", started.names, want)
 	}
 }
 
@@ -275,7 +288,7 @@ func TestRateIsKept(t *testing.T) {
 		start := time.Now()
 		for range 25 {
 			start := func() { begun <- time.Now() }
-			acquired, err := l.Acquire(in, Request{}, time.Now(), start)
+			acquired, err := l.Acquire(new(Permit), in, Request{}, time.Now(), start)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -297,18 +310,18 @@ func TestMisconfiguredIntegrationIsProbedNowAndThen(t *testing.T) {
 		p := usual(10)
 		l, in := New(p), &registry.Integration{ID: "x", Broken: true, Reason: "invalid_client"}
 		defer l.Close()
-		var started []string
+		var started requests
 		for range 100 {
-			err := acquire(l, in, false, &started, "probe")
+			err := started.acquire(l, in, Request{}, "probe")
 			if err == nil {
-				l.release(in, finding{verdict: healthy}, time.Now())
+				started.end(finding{verdict: healthy})
 			} else if !errors.Is(err, model.ErrMisconfigured) || err.Reason != "invalid_client" {
 				t.Fatalf("refused with %v", err)
 			}
 			time.Sleep(6 * time.Second)
 		}
-		if len(started) != 10 {
-			t.Errorf("%d probes in ten minutes, want 10", len(started))
+		if len(started.names) != 10 {
+			t.Errorf("%d probes in ten minutes, want 10", len(started.names))
 		}
 		in.Broken = false
 		l.Changed(in)
@@ -323,13 +336,13 @@ func TestReleaseWithOldBoundsKeepsTheNewOnes(t *testing.T) {
 		l, old := New(usual(10)), &registry.Integration{ID: "x", Entry: catalog.Provider{RateLimit: catalog.RateLimit{RequestsPerSecond: 100, Burst: 10}}}
 		defer l.Close()
 		edited := &registry.Integration{ID: "x", Entry: catalog.Provider{RateLimit: catalog.RateLimit{RequestsPerSecond: 1, Burst: 1}}}
-		var started []string
-		_ = acquire(l, old, true, &started, "old")
-		_ = acquire(l, edited, true, &started, "new")
-		l.release(old, finding{verdict: healthy}, time.Now())
-		_ = acquire(l, edited, true, &started, "too early")
-		if len(started) != 2 {
-			t.Errorf("started %v; the new bound is one a second", started)
+		var started requests
+		_ = started.acquire(l, old, Request{Urgent: true}, "old")
+		_ = started.acquire(l, edited, Request{Urgent: true}, "new")
+		started.end(finding{verdict: healthy})
+		_ = started.acquire(l, edited, Request{Urgent: true}, "too early")
+		if len(started.names) != 2 {
+			t.Errorf("started %v; the new bound is one a second", started.names)
 		}
 	})
 }
@@ -339,13 +352,13 @@ func TestProbesFindAProviderThatFailsPeriodically(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			l, in := New(usual(2)), &registry.Integration{ID: "x"}
 			defer l.Close()
-			var started []string
+			var started requests
 			begin := time.Now()
 			for i := 0; time.Since(begin)%period < period/2; i++ { // it fails in the first half
-				if err := acquire(l, in, true, &started, "r"); err != nil || i == 200 {
+				if err := started.acquire(l, in, Request{Urgent: true}, "r"); err != nil || i == 200 {
 					t.Fatalf("period %v, request %d: %v", period, i, err)
 				}
-				l.release(in, finding{verdict: failing, account: customer(i)}, time.Now())
+				started.end(finding{verdict: failing, account: customer(i)})
 				if closed := l.Accepts(in, time.Now()); closed != nil {
 					time.Sleep(closed.RetryAfter)
 				}
