@@ -49,7 +49,7 @@
 // Each file has the method for callers, then the message to the account's actor, then what the
 // actor does.
 //
-//   - import.go: credentials are imported. importunique.go, importexpiry.go, importrepeated.go,
+//   - import.go: credentials are imported. importunique.go, importexpiry.go, importrepeated.go, importspent.go,
 //     importkept.go and importendless.go have its special cases.
 //   - disconnect.go, revokeschedule.go, revoke.go, revokelivetoken.go: an account is disconnected, and
 //     its grant revoked.

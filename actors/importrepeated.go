@@ -14,6 +14,7 @@ import (
 // Imports are repeated: a request whose answer was lost, or a whole migration. A repeated import
 // must not replace the only token that works by a spent one, and must not bring back an account
 // whose token the provider has refused. So an account remembers the tokens that imports brought.
+// importspent.go recognises the tokens that refreshes brought.
 
 // tokenStatus is what the account knows about the token of an import.
 type tokenStatus uint8
@@ -39,7 +40,7 @@ func (a *account) classifyImportedToken(what *model.Import) (tokenStatus, error)
 		if was, err = a.lastImported(); err != nil {
 			return was, err
 		}
-		if c := a.rec.Claim; was == tokenNew && a.rec.MayRefresh() && c != nil && c.Generation == a.rec.Generation {
+		if was == tokenNew && isBeingSpent(a.rec) {
 			was = tokenSpent
 		}
 	case slices.ContainsFunc(a.rec.SpentTokens, isHash):
@@ -48,6 +49,10 @@ func (a *account) classifyImportedToken(what *model.Import) (tokenStatus, error)
 		was = tokenSpent
 	case slices.ContainsFunc(a.rec.RefusedTokens, isHash):
 		was = tokenRefused
+	default:
+		if spent, err := a.isOwnSpentToken(what); spent || err != nil {
+			return tokenSpent, err
+		}
 	}
 	if was >= tokenRefused && a.shouldRetryRefusedToken(what) {
 		return tokenNew, nil
@@ -77,7 +82,7 @@ func (a *account) lastImported() (tokenStatus, error) {
 		return tokenRetrying, nil
 	case rec.State != model.StateNeedsReauth:
 		return tokenNew, nil
-	case rec.Reason == model.ReasonOutcomeLost, rec.Reason == model.ReasonOldBackup:
+	case wasSpentWithoutAnswer(rec):
 		return tokenSpent, nil
 	}
 	return tokenRefused, nil
@@ -106,7 +111,7 @@ func (a *account) keepCredentials(what model.Import, was tokenStatus, tokenID []
 	if after.MayRecover() {
 		after.NextRefreshAt = after.UpdatedAt
 	}
-	reason, detail := model.ReasonReplaced, "the same refresh token was imported before and has been used since; the account keeps what it has"
+	reason, detail := model.ReasonReplaced, "the refresh token of the import has already been used; the account keeps what it has"
 	switch was {
 	case tokenRefused:
 		reason, detail = model.ReasonRefused, "the same token was imported before and refused; it is not sent again, unless an import sets retry_dead"
@@ -175,10 +180,12 @@ func (a *account) recordLastImportedToken(after *model.Account) {
 	}
 }
 
-// addToken adds a hash to the newest ones.
-func addToken(hashes [][]byte, hash []byte) [][]byte {
+// addToken adds a hash to the newest ones. The list keeps its fingerprints.
+func addToken(list [][]byte, hash []byte) [][]byte {
+	_, hashes := splitFingerprints(list)
+	head := list[:len(list)-len(hashes)]
 	hashes = append(withoutToken(hashes, hash), hash)
-	return hashes[max(len(hashes)-model.MaxPastTokens, 0):]
+	return slices.Concat(head, hashes[max(len(hashes)-model.MaxPastTokens, 0):])
 }
 
 func hasToken(hashes [][]byte, hash []byte) bool {

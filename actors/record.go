@@ -65,6 +65,7 @@ func (a *account) write(change model.Change) error {
 	if change.After.Observed {
 		change.After.NextRefreshAt = time.Time{}
 	}
+	a.recordOwnToken(&change.After)
 	change.After.DropOutdatedHandover()
 	if at := change.After.CredentialExpiresAt; change.After.State != model.StateActive || !at.Equal(change.After.ExpiresAt) && !at.Equal(change.After.RefreshExpiresAt) {
 		change.After.CredentialExpiresAt = time.Time{} // it was about an earlier credential

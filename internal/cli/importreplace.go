@@ -28,6 +28,10 @@ func replaceKept(ctx context.Context, c *client.Client, row wire.NewAccount, res
 		result.Reason = keptOwn
 		return result, nil
 	}
+	if isOldExport(&row, &result) && !before.LastRefreshAt.IsZero() { // A single import would not show the server that it is an export.
+		result.Reason = keptSpent
+		return result, nil
+	}
 	reason, err := reasonWithoutExpiry(ctx, c, &row)
 	switch {
 	case err != nil:
@@ -58,6 +62,11 @@ func replaceKept(ctx context.Context, c *client.Client, row wire.NewAccount, res
 		result.Result, result.State, result.Reason = wire.ImportUpdated, after.State, reason
 	}
 	return result, nil
+}
+
+// isOldExport reports whether a row comes from grantd's own export, and its account has newer credentials.
+func isOldExport(row *wire.NewAccount, result *wire.ImportResult) bool {
+	return row.Exported != nil && result.Reason == wire.KeptNewer
 }
 
 // reasonWithoutExpiry returns the reason that an import of an OAuth row would give if no expiry spoke against

@@ -149,6 +149,8 @@ func (r *fileImport) examine(ctx context.Context, row *wire.NewAccount, result *
 			r.touched[result.Tenant+"/"+result.ID] = true
 		}
 	case !oauth:
+	case isOldExport(row, &result.ImportResult):
+		result.advice = "the account has newer tokens than this export"
 	case row.Credentials.RefreshToken == "" && (result.Reason == wire.KeptNewer || result.Reason == wire.KeptAgeUnknown):
 		result.advice = "the row has no refresh token, and its expiry does not show that its access token is newer; import the row with its refresh token. Only if the grant has none and the row is current, add --replace"
 	case result.Reason == wire.KeptRefreshed, result.Reason == wire.KeptAgeUnknown:
