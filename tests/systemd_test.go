@@ -32,5 +32,5 @@ func TestTheServiceManagerIsTold(t *testing.T) {
 	await("WATCHDOG=1")
 	mustDo(t, g.Signal(syscall.SIGTERM))
 	await("STOPPING=1")
-	<-g.Process().Ended() // a second signal would end it at once
+	<-g.Process().Ended()
 }

@@ -78,6 +78,7 @@ func dev(ctx context.Context, in *input, o devFlags, start nodeStarter) (err err
 	if err != nil {
 		return err
 	}
+	in.signals.protectNode(logger)
 	n, err := start(ctx, c, logger)
 	if err != nil {
 		return errors.Join(startHint(err, "--listen"), undoKey())

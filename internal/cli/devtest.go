@@ -78,6 +78,7 @@ func devForTests(ctx context.Context, in *input, o devFlags) (err error) {
 	if ready.Key, _, err = ensureAdminKey(c.Auth.AdminKeyFile, wire.Secret(o.adminKey)); err != nil {
 		return err
 	}
+	in.signals.protectNode(logger)
 	n, err := startNode(ctx, c, logger)
 	if err != nil {
 		return err

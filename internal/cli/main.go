@@ -11,21 +11,16 @@
 package cli
 
 import (
-	"context"
 	"os"
-	"os/signal"
-	"syscall"
 
 	"golang.org/x/term"
 )
 
 // Main runs the command of the process, and then ends the process.
 func Main() {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	// The first signal asks for an orderly end. After it, signals have their default
-	// effect, so a second one ends the process at once.
-	context.AfterFunc(ctx, stop)
-	code := run(ctx, os.Args[1:], Env{
+	signals := new(stopSignals)
+	code := run(signals.notify(), os.Args[1:], Env{
+		signals:        signals,
 		Program:        program(),
 		Stdin:          os.Stdin,
 		Stdout:         os.Stdout,
@@ -40,6 +35,5 @@ func Main() {
 			return string(b), err
 		},
 	})
-	stop()
 	os.Exit(code)
 }

@@ -35,6 +35,8 @@ type Env struct {
 	// ReadPassword reads a line from the terminal without showing it. It is called only
 	// if StdinTerminal is set.
 	ReadPassword func() (string, error)
+
+	signals *stopSignals // nil if the command does not own its process
 }
 
 // getenv returns the value of an environment variable, or "" if it is not set.

@@ -33,8 +33,9 @@ func serveCommand() command {
 		short: "run a production node",
 		long: `You can override every setting with an environment variable, such as GRANTD_HTTP_LISTEN for
 http.listen; --reference lists all of them. On SIGTERM, the node finishes the requests in flight
-and exits with status 0. On a second signal, it exits at once. On SIGHUP, it reads its
-certificates, the gossip key, the log level and the settings of signin again.`,
+and exits with status 0. Repeating the signal changes nothing. SIGKILL ends the node at once, and
+can lose the grants that it is refreshing. On SIGHUP, it reads its certificates, the gossip key,
+the log level and the settings of signin again.`,
 		flags: func(fs *flag.FlagSet) {
 			fs.StringVar(&o.config, "config", "", "YAML `file` with the configuration (default: use only environment variables)")
 			fs.BoolVar(&o.check, "check", false, "check the configuration, and exit")
@@ -76,7 +77,7 @@ func serve(ctx context.Context, in *input, o serveFlags, start nodeStarter) erro
 	hangups := make(chan os.Signal, 1) // from now on, SIGHUP does not end the process
 	signal.Notify(hangups, syscall.SIGHUP)
 	defer signal.Stop(hangups)
-	signal.Ignore(syscall.SIGPIPE) // it would end the process when the reader of its log has ended
+	in.signals.protectNode(logger)
 
 	for _, w := range warnings {
 		logger.Warn(w)
