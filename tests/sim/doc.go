@@ -47,6 +47,10 @@
 // answers of all nodes come from one register. The clocks by which a process times its read
 // leases run at wrong speeds, are set, and stop during pauses ([WrongClock]). The package is for tests only.
 //
+// TestBadDays adds up the harm on days when the provider makes trouble: the seconds in which a
+// caller had no token although the provider would have given one, and the accounts that were lost.
+// With -v it prints a table that compares grantd with a plain client.
+//
 // The tests crash the node at every write to its disk (SIM_ALL=1 for all writes, otherwise a
 // sample). They also run accounts through random faults (SEEDS=100 for more runs). To repeat
 // one run, use -sim.seed=7 for a single node, -sim.cluster=7 for a cluster, -sim.copies=7
