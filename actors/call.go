@@ -25,6 +25,9 @@ func (sh *shard) call(rec *model.Account, j *job, deadline time.Time) {
 		failure = sh.checkRefreshTokenReuse(ctx, rec, j, renewal)
 	}
 	if failure == nil {
+		failure = sys.checkRetriedToken(ctx, rec, j, renewal)
+	}
+	if failure == nil {
 		slow := time.AfterFunc(refreshWaitTimeout, func() { sh.send(requestOverdue{signal{ref: rec.Ref}, j}) })
 		grant, failure = sh.sendRequest(ctx, rec, j, renewal)
 		slow.Stop()
@@ -35,6 +38,7 @@ func (sh *shard) call(rec *model.Account, j *job, deadline time.Time) {
 	ans := &answer{Attempt: j.claim.Attempt, Ref: rec.Ref, Generation: rec.NextGeneration(), At: time.Now().UTC(), Failure: failure}
 	sys.counters.count(failure)
 	j.permit.Done(outcome, time.Now())
+	j.incident = sys.incidentOf(rec, j, failure)
 	sh.deliver(rec, j, grant, ans)
 }
 

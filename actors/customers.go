@@ -29,7 +29,8 @@ func (s *System) attribute(rec *model.Account, j *job, f *model.Failure) limiter
 	if f != nil {
 		s.recovery.noteLogin(j.integration)
 	}
-	s.recordForHoldBreaker(rec, j, hold.ResultOf(outcome.Failure))
+	result := hold.ResultOf(outcome.Failure)
+	j.ticket.Done(result, result == hold.Refused && hold.MayBeSpentElsewhere(j.integration, rec) && s.isOnlyTenant(j.integration, rec.Tenant))
 	return outcome
 }
 
@@ -44,14 +45,10 @@ func (s *System) compareCustomers(in *registry.Integration, rec *model.Account, 
 	return outcome
 }
 
-// recordForHoldBreaker gives the breaker for dying grants the result of a request.
-func (s *System) recordForHoldBreaker(rec *model.Account, j *job, r hold.Result) {
-	oneTenant := false
-	if now := time.Now(); r == hold.Refused && hold.MayBeSpentElsewhere(j.integration, rec) {
-		s.findCustomers(j.integration, now)
-		oneTenant = !s.limiter.ServesOthers(j.integration, rec.Tenant, now)
-	}
-	j.ticket.Done(r, oneTenant)
+// isOnlyTenant reports whether no other tenant is known to use the integration.
+func (s *System) isOnlyTenant(in *registry.Integration, tenant string) bool {
+	s.findCustomers(in, time.Now())
+	return !s.limiter.ServesOthers(in, tenant, time.Now())
 }
 
 // findCustomers tells the limiter of accounts of several tenants that use the integration.

@@ -6,7 +6,7 @@
 //   - Everything that changes an account goes through that account's mailbox.
 //   - A refresh is claimed in the replicated store before the provider is asked, and its
 //     outcome is committed there before any caller gets the token.
-//   - No request is sent for an account whose grant has ended.
+//   - No request is sent for an account whose grant has ended, except for the retries of retry.go.
 //
 // A token that is still fresh does not go through the mailbox: it is read from a snapshot.
 //
@@ -66,6 +66,7 @@
 //     failure concerns one account or all of them, and when an overloaded node refuses callers.
 //   - package hold: the slow start, and the hold on an integration whose grants are refused one
 //     after the other.
+//   - package incident, retry.go: refused accounts are tried again if the provider may be mistaken.
 //   - earlyretry.go: a caller without a valid token does not wait for the back-off after a failure.
 //   - recovery.go: accounts that were given up although no answer named their grant.
 //

@@ -273,7 +273,6 @@ func TestCallersAreServedAboutAsSoonAsByAPlainRetry(t *testing.T) {
 		{"700 ms of each second", periodically(700*ms, time.Second), unavailable(), 150 * ms, true},
 		{"half of six seconds", periodically(3*time.Second, 6*time.Second), unavailable(), time.Second, false},
 		{"no connection", half, &model.Failure{Class: model.Transient, Code: "connect"}, 150 * ms, true},
-		{"429 without Retry-After", half, rateLimited(0), 150 * ms, true},
 		{"429 with Retry-After", periodically(1500*ms, time.Minute), rateLimited(time.Second), time.Second, false},
 		{"30 % at random", randomly(0.3), unavailable(), 300 * ms, true},
 		{"50 % at random", randomly(0.5), unavailable(), 500 * ms, true},
@@ -370,7 +369,7 @@ func TestCallersWaitOnlyAtTheStartOfAnOutage(t *testing.T) {
 }
 
 // The successes of other customers keep the circuit closed, so it does not limit these retries.
-func TestCustomerWithItsOwnLimitGetsFewEarlyRetries(t *testing.T) {
+func TestCustomerThatAloneFailsGetsFewEarlyRetries(t *testing.T) {
 	p := population{tenants: 1}
 	bubble(t, func(t *testing.T, r *rig) {
 		other, _ := r.account("other")
@@ -378,7 +377,7 @@ func TestCustomerWithItsOwnLimitGetsFewEarlyRetries(t *testing.T) {
 		var limited sync.Map // refresh tokens
 		asked, _ := r.refuse(func(q model.TokenRequest) *model.Failure {
 			if _, ok := limited.Load(model.RefreshTokenOf(q.Credential).Reveal()); ok {
-				return rateLimited(0)
+				return unavailable()
 			}
 			return nil
 		})
@@ -417,6 +416,9 @@ func TestNoEarlyRetryWhereItCouldDoHarm(t *testing.T) {
 		"unknown, and no rotation":     {gateway, func(in *registry.Integration) { in.Entry.RefreshRotation = "static" }},
 		"the refusal is not explained": {failure: refusal(model.Unrecognised, "http_400", 400)},
 		"the provider asks for time":   {failure: rateLimited(time.Second)},
+		"a throttle":                   {failure: rateLimited(0)},
+		"a throttle in other words":    {failure: refusal(model.Transient, "Access_Denied", 400)},
+		"a throttle with 200":          {failure: refusal(model.Transient, "601", 200)},
 		"logins are limited":           {unavailable(), func(in *registry.Integration) { in.Entry.LoginsPerHour = 10 }},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -466,4 +468,17 @@ func TestReportCausesEarlyRetriesOnlyIfTheTokenHasExpired(t *testing.T) {
 		}
 		r.kept()
 	})
+}
+
+func TestAnExpiredAccountWaitsOnlyWhileTheProviderMayStillWork(t *testing.T) {
+	for status, soon := range map[int]bool{502: true, 520: true, 523: true, 504: false, 524: false, 408: false, 0: false} {
+		once := func(_ time.Duration, _, n int) bool { return n == 1 }
+		population{accounts: 1, tenants: 1, nodes: 1}.run(t, once, refusal(model.Ambiguous, "gateway", status), func(t *testing.T, _ *flakyProvider, ask func(int) error) {
+			_ = ask(0)
+			time.Sleep(2 * time.Second)
+			if err := ask(0); (err == nil) != soon {
+				t.Errorf("two seconds after HTTP %d, a caller gets %v", status, err)
+			}
+		})
+	}
 }

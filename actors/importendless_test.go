@@ -103,3 +103,24 @@ func TestAccountThatIsDisconnectedDuringTheExchangeStaysSo(t *testing.T) {
 		}
 	})
 }
+
+func TestExchangesOfImportsObeyRetryAfter(t *testing.T) {
+	bubble(t, func(t *testing.T, r *rig) {
+		exchanged := 0
+		r.exchanges(&exchanged)
+		asked, end := r.refuse(func(model.TokenRequest) *model.Failure { return rateLimited(time.Minute) })
+		for _, tenant := range []string{"a", "b", "c", "d", "e"} {
+			if _, _, err := r.system.Import(t.Context(), endless(model.Ref{Tenant: tenant, ID: "shop"})); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if asked() != 2 {
+			t.Errorf("%d requests, although two customers were asked to wait", asked())
+		}
+		end()
+		time.Sleep(time.Minute)
+		if _, err := r.system.Refresh(t.Context(), model.Ref{Tenant: "e", ID: "shop"}, nil); err != nil || exchanged != 1 {
+			t.Errorf("after the pause: %d exchanges, %v", exchanged, err)
+		}
+	})
+}

@@ -33,6 +33,8 @@ type job struct {
 	tries  int
 	// unproven: the provider's refusal may not concern this account alone.
 	unproven bool
+	// incident is the id of the open incident that the answer belongs to, if there is one.
+	incident string
 	// early is set if the job began before the account's back-off was over, and declined if the provider has
 	// declined its request; see earlyretry.go.
 	early, declined bool

@@ -51,10 +51,10 @@ func (a *account) nextLogin(in *registry.Integration) time.Time {
 	return model.NextLogin(a.rec.Logins, in.Entry.LoginsPerHour)
 }
 
-// mayTryAgain reports whether an account may recover, and the time for it has come.
+// mayTryAgain reports whether an account may recover or awaits a retry, and the time for it has come.
 func (a *account) mayTryAgain(now time.Time) bool {
 	at := a.rec.NextRefreshAt
-	return a.rec.MayRecover() && !at.IsZero() && !at.After(now)
+	return a.rec.MayRefresh() && !at.IsZero() && !at.After(now)
 }
 
 // claimRetry is until when a claim without an outcome prevents a refresh; zero: there is

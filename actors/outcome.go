@@ -37,12 +37,13 @@ func (a *account) commitOutcome(j *job) {
 			break
 		}
 		sys.failpoint(PointSettling)
-		rev, span := a.rev, j.traceCommit("commit outcome")
+		before, rev, span := a.rec, a.rev, j.traceCommit("commit outcome")
 		err := a.write(change)
 		span.End()
 		if err == nil {
 			sys.failpoint(PointSettled)
 			a.report(j, &s)
+			sys.incidents.Stored(j.integration, before, a.rec)
 			if !s.superseded {
 				failure = j.answer.Failure
 			}
@@ -64,7 +65,7 @@ func (a *account) outcomeOf(j *job) (s settlement, change model.Change, wanted b
 	s, ok := settle(a.rec, j.answer, &settleContext{
 		policy: sys.policy, integration: j.integration, now: time.Now().UTC(), jitter: rand.Float64(),
 		eventID: model.NewID(), node: sys.node, shard: a.shard.id, salvaged: j.from != fromCall, idle: a.idle(), request: a.requestEnd(), unproven: j.unproven,
-		earlyRetry:     j.early && j.declined,
+		earlyRetry: j.early && j.declined, incident: j.incident,
 		wantsRefreshed: sys.wantsRefreshEvents != nil && sys.wantsRefreshEvents(a.ref, a.rec.Integration),
 	})
 	revoke := a.lateRevocation(j)

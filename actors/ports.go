@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/actors/hold"
+	"github.com/grantd/grantd/actors/incident"
 	"github.com/grantd/grantd/actors/limiter"
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/model"
@@ -94,6 +95,7 @@ type Provider interface {
 // Integrations looks up integrations and marks them; [registry.Registry] implements it.
 type Integrations interface {
 	hold.Store
+	incident.Store
 	// IntegrationAt returns the integration that an account had when it was changed last,
 	// even if it was deleted since, or fails with model.ErrNotFound. Provider.Revoke
 	// uses its client.

@@ -51,5 +51,5 @@ const introspectShare = 4
 // again. It does not say why: only the operator may learn that another account has a grant
 // of the same person.
 func mayBeSpentFailure(c model.Class) *model.Failure {
-	return &model.Failure{Class: c, Code: "may_be_spent", Detail: "the refresh token may be spent, and was not presented again"}
+	return &model.Failure{Class: c, Code: model.ReasonMayBeSpent, Detail: "the refresh token may be spent, and was not presented again"}
 }

@@ -30,7 +30,10 @@ type revokedNotice struct {
 func (m revokedNotice) apply(a *account) {
 	var got model.NoticeResult
 	err := a.retryConflicts(func() (err error) {
-		got, err = a.applyRevocationNotice(m.notice)
+		refused := a.rec.Refused()
+		if got, err = a.applyRevocationNotice(m.notice); refused { // The notice can only rule out a retry.
+			got = model.NoticeInactive
+		}
 		return err
 	})
 	if err != nil {

@@ -41,6 +41,7 @@ type settleContext struct {
 	wantsRefreshed bool       // a webhook wants events of refreshes
 	unproven       bool       // nothing shows that a refusal without a word about the grant concerns this account alone
 	authorised     bool       // a person has just authorised the account
+	incident       string     // the id of the open incident that the answer belongs to; empty: none
 	// earlyRetry is set if the provider has declined a request that was sent before the back-off was over. Such
 	// a failure is not counted, or two seconds of them would lengthen the back-off to minutes.
 	earlyRetry bool
@@ -240,7 +241,7 @@ func (s *settlement) fail(rec *model.Account, ans *answer, c *settleContext) {
 	switch {
 	case f.Class == model.Unrecognised:
 		a.Refusals++
-	case f.Class == model.Misconfigured, rec.MayRecover(): // says nothing of the grant
+	case f.Class == model.Misconfigured, rec.State != model.StateActive: // says nothing of the grant
 	default:
 		a.Refusals, a.RefusedSince = 0, time.Time{}
 	}
@@ -248,11 +249,17 @@ func (s *settlement) fail(rec *model.Account, ans *answer, c *settleContext) {
 	case f.Class == model.Terminal:
 		s.failTerminally(rec, f, ans.Attempt, c)
 		return
+	case rec.AwaitsRetry() && f.Class == model.Unrecognised && !isUncertainRetry(rec.Claim):
+		a.RefusedSince = rec.Claim.At
+		s.stayRefused(rec.Reason, f, ans.Attempt, c)
 	case refusesPassword(rec, f, c):
 		s.passwordRefused(rec, f, ans.Attempt, c)
 	case rec.MayRecover():
 		s.refreshFailed(f, ans.Attempt, c)
 		a.NextRefreshAt = c.now.Add(max(c.policy.recoveryWait(a.Refusals, c.jitter), min(f.RetryAfter, c.policy.MaxRetryAfter)))
+	case f.Class == model.Unrecognised && rec.AwaitsRetry(): // The token may be spent, so its claim needs further tries.
+		s.stayRefused(model.ReasonUnrecognised, f, ans.Attempt, c)
+		a.NextRefreshAt = nextRefresh(a, c)
 	case f.Class == model.Unrecognised && a.Refusals >= c.policy.Refusals && (!c.unproven || c.now.Sub(a.RefusedSince) >= maxUnprovenRefusalAge):
 		a.Refusals = c.policy.Refusals // from here on the pauses grow with them
 		s.needsReauth(model.ReasonUnrecognised, f, ans.Attempt, c)
@@ -325,12 +332,17 @@ func (s *settlement) failTerminally(rec *model.Account, f *model.Failure, attemp
 		explained.Detail = strings.TrimPrefix(f.Detail+"; "+invalidGrantCauses, "; ")
 		f = &explained
 	}
-	if rec.MayRecover() { // its owner has been told already
-		s.after.Reason, s.after.NextRefreshAt = reason, time.Time{}
-		s.line(model.WhatRefreshFailed, f.Class.String()+":"+f.Code, f.Detail, attempt, c)
+	if s.after.RefusedSince = rec.Claim.At; rec.State != model.StateActive {
+		s.stayRefused(reason, f, attempt, c)
 		return
 	}
 	s.needsReauth(reason, f, attempt, c)
+}
+
+// stayRefused ends the tries of an account that needs_reauth. There is no event, because the application has had it.
+func (s *settlement) stayRefused(reason string, f *model.Failure, attempt string, c *settleContext) {
+	s.after.Reason, s.after.NextRefreshAt = reason, time.Time{}
+	s.line(model.WhatRefreshFailed, f.Class.String()+":"+f.Code, f.Detail, attempt, c)
 }
 
 // needsReauth puts the account into the state in which a person has to authorise again.
@@ -395,5 +407,9 @@ func (s *settlement) event(t model.EventType, reason string, c *settleContext) {
 	if n := len(s.events); n > 0 { // Receivers drop an event whose id they have seen.
 		id += strconv.Itoa(n)
 	}
-	s.events = append(s.events, eventOf(&s.after, id, t, reason, c.now))
+	e := eventOf(&s.after, id, t, reason, c.now)
+	if t == model.EventAuthError && s.after.Refused() || t == model.EventReactivated {
+		e.Incident = c.incident
+	}
+	s.events = append(s.events, e)
 }

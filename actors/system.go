@@ -13,6 +13,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/grantd/grantd/actors/hold"
+	"github.com/grantd/grantd/actors/incident"
 	"github.com/grantd/grantd/actors/limiter"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/clock"
@@ -109,6 +110,7 @@ type System struct {
 
 	actors         *actor.ActorSystem
 	breaker        *hold.Breaker
+	incidents      *incident.Tracker
 	limiter        *limiter.Limiter
 	marker         limiter.Marker
 	load           limiter.Load
@@ -174,6 +176,7 @@ func New(c Config) (*System, error) {
 	s.limiter, s.marker = limiter.New(s.policy.limits()), limiter.Marker{Marks: c.Integrations, Go: s.markIntegration}
 	s.breaker = hold.New(c.Integrations, s.markIntegration)
 	s.ctx, s.cancel = context.WithCancel(context.Background())
+	s.incidents = incident.New(c.Integrations, refusedAccounts{s}, s.log)
 	s.actors = newActorSystem()
 	for i, store := range c.Stores {
 		sh := &shard{id: i, sys: s, store: store}
@@ -239,6 +242,7 @@ func (s *System) Lead(shard int, term uint64) {
 	sh.revoker.start()
 	s.offers.ownerChanged(shard)
 	s.recovery.shardAcquired(shard)
+	s.incidents.ShardAcquired()
 	s.call(func() { sh.releaseUnusedClaims(s.ctx) })
 }
 
@@ -264,8 +268,10 @@ func (s *System) Resume(integration string) {
 	in, ok := s.integrations.Integration(integration)
 	if ok {
 		s.limiter.Changed(in)
+		s.incidents.Changed(in)
 	} else {
 		s.limiter.Deleted(integration)
+		s.incidents.Deleted(integration)
 	}
 	if ok && in.Broken {
 		s.recovery.marked(in)
@@ -287,6 +293,7 @@ func (s *System) Stop(ctx context.Context) {
 		sh.revoker.close()
 	}
 	s.breaker.Close()
+	s.incidents.Close()
 	if err := s.jobs.drain(ctx); err != nil {
 		s.log.Warn("stopping with refreshes under way; their outcome is decided after the next start", "count", s.jobs.count())
 	}

@@ -110,13 +110,13 @@ func (b *Breaker) Enter(t *Ticket, in *registry.Integration, rec *model.Account,
 		return false, errClosed
 	}
 	g := b.gate(in.ID)
-	if c.exempt(g.hold) {
+	g.restartIfInterrupted(&c, now)
+	if c.exempt(g.hold) || g.held() && g.isCurrent(&c) {
 		return false, nil
 	}
 	if g.held() && (cause != Scheduled || g.untilProbe(now) > 0) {
 		return false, errHeld(g.id, g.untilProbe(now))
 	}
-	g.restartIfInterrupted(&c, now)
 	*t = Ticket{candidate: c, gate: g, decided: decided, missed: c.isDue(b.started.Add(-interruption))}
 	if !g.held() && g.passesAtOnce(t, now) {
 		return false, nil
@@ -165,7 +165,7 @@ func (b *Breaker) Close() {
 func (b *Breaker) gate(integration string) *gate {
 	g := b.gates[integration]
 	if g == nil {
-		g = &gate{breaker: b, id: integration, closed: b.closed}
+		g = &gate{breaker: b, id: integration, since: b.started.Round(0), closed: b.closed}
 		g.restart()
 		b.gates[integration] = g
 	}
@@ -186,7 +186,7 @@ func (t *Ticket) Hurry() {
 // Check returns an error if a hold has begun since the refresh passed the breaker.
 func (t *Ticket) Check() (err error) {
 	t.with(func(g *gate, now time.Time) {
-		if g.held() && t.probeOf.IsZero() && !t.exempt(g.hold) {
+		if g.held() && t.probeOf.IsZero() && !t.exempt(g.hold) && !g.isCurrent(&t.candidate) {
 			err = errHeld(g.id, g.untilProbe(now))
 		}
 	})

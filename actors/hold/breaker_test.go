@@ -130,7 +130,9 @@ func (n *node) warm() {
 
 func (n *node) trip() {
 	for i := 0; !n.held(); i++ {
-		n.try(due(fmt.Sprint(i)), hold.Scheduled, hold.Refused)
+		if n.try(due(fmt.Sprint(i)), hold.Scheduled, hold.Refused); i == 100 {
+			n.t.Fatal("no hold begins")
+		}
 	}
 }
 
@@ -146,19 +148,19 @@ func TestWhichRefusalsBeginAHold(t *testing.T) {
 		want   int // refusals until the hold; 0: there is none
 	}{
 		{name: "after a start", want: 3},
-		{name: "later", warm: true, want: 6},
-		{name: "refreshes for callers", warm: true, cause: hold.Requested, want: 6},
+		{name: "later", warm: true, want: 24},
+		{name: "refreshes for callers", warm: true, cause: hold.Requested, want: 24},
 		{name: "two tenants", change: func(i int, a *model.Account) { a.Tenant = fmt.Sprint(i % 2) }, want: 3},
 		{name: "one tenant of several", warm: true, change: func(_ int, a *model.Account) { a.Tenant = "large" }},
 		{name: "one tenant after a start", change: func(_ int, a *model.Account) { a.Tenant = "large" }, want: 3},
-		{name: "the only tenant", warm: true, change: func(_ int, a *model.Account) { a.Tenant = "only" }, want: 6},
+		{name: "the only tenant", warm: true, change: func(_ int, a *model.Account) { a.Tenant = "only" }, want: 24},
 		{name: "imported tokens", change: func(_ int, a *model.Account) { a.LastRefreshAt = time.Time{} }},
 		{name: "imported tokens that a snapshot has missed", change: func(_ int, a *model.Account) {
 			a.LastRefreshAt, a.NextRefreshAt = time.Time{}, time.Now().Add(-time.Hour)
 		}, want: 3},
 		{name: "one tenant whose accounts a snapshot has missed", warm: true, change: func(_ int, a *model.Account) {
 			a.Tenant, a.NextRefreshAt = "large", time.Now().Add(-time.Hour)
-		}, want: 6},
+		}, want: 24},
 		{name: "tokens that do not rotate", change: func(_ int, a *model.Account) { a.RefreshGeneration = 1 }},
 		{name: "client credentials", change: func(_ int, a *model.Account) { a.Kind = model.KindClientCredentials }},
 		{name: "restored tokens", change: func(_ int, a *model.Account) {
@@ -166,8 +168,9 @@ func TestWhichRefusalsBeginAHold(t *testing.T) {
 			*a = a.Restore(time.Now(), time.Now())
 		}},
 		{name: "reported early", warm: true, cause: hold.Reported, change: func(_ int, a *model.Account) { a.NextRefreshAt = time.Now().Add(time.Hour) }},
-		{name: "reported early after a start", cause: hold.Reported, change: func(_ int, a *model.Account) { a.NextRefreshAt = time.Now().Add(time.Hour) }, want: 3},
-		{name: "reported when due", warm: true, cause: hold.Reported, want: 6},
+		{name: "reported early after a start", cause: hold.Reported, change: func(_ int, a *model.Account) { a.NextRefreshAt = time.Now().Add(time.Hour) }},
+		{name: "tokens obtained since the start", change: func(_ int, a *model.Account) { wait(time.Second); a.LastRefreshAt = time.Now() }},
+		{name: "reported when due", warm: true, cause: hold.Reported, want: 24},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			onNode(t, func(t *testing.T, n *node) {
@@ -221,7 +224,7 @@ func (n *node) rounds(late time.Duration) (sizes []int) {
 
 func TestTheSlowStartSpeedsUpAndIsRepeatedAfterAnInterruption(t *testing.T) {
 	onNode(t, func(t *testing.T, n *node) {
-		slow := []int{3, 8, 17, 34, 138}
+		slow := []int{3, 9, 18, 36, 134}
 		if got := n.rounds(time.Minute); !slices.Equal(got, slow) {
 			t.Errorf("after the start: %v", got)
 		}
@@ -252,26 +255,52 @@ func TestOnlyTheScheduleLetsACopyGoFirst(t *testing.T) {
 	})
 }
 
-func TestReportsCountUntilTheSlowStartIsOver(t *testing.T) {
-	onNode(t, func(t *testing.T, n *node) {
-		n.try(due("acme"), hold.Requested, hold.Succeeded)
-		report := func() (passed int) {
-			for i := range 60 {
-				a := due(fmt.Sprint(i))
-				a.NextRefreshAt = time.Now().Add(time.Hour)
-				if n.try(a, hold.Reported, hold.Refused) {
-					passed++
+func TestOnlySuccessesOfDueAccountsSpeakAgainstACopy(t *testing.T) {
+	for name, c := range map[string]struct {
+		dueIn    time.Duration // of the accounts that succeed
+		refusals int           // for each success
+		held     bool
+	}{
+		"half are refused":           {refusals: 1},
+		"three quarters are refused": {refusals: 3},
+		"nine in ten are refused":    {refusals: 9, held: true},
+		"only early ones succeed":    {refusals: 1, dueIn: time.Hour, held: true},
+	} {
+		onNode(t, func(t *testing.T, n *node) {
+			for i := 0; i < 300 && !n.held(); i++ {
+				a, result := due(fmt.Sprint(i)), hold.Refused
+				if i%(c.refusals+1) == 0 {
+					a.NextRefreshAt, result = time.Now().Add(c.dueIn), hold.Succeeded
 				}
+				n.try(a, hold.Requested, result)
 			}
-			return passed
-		}
-		if passed := report(); passed != 4 || !n.held() {
-			t.Errorf("%d reports have ended a grant; held: %v", passed, n.held())
-		}
-		n.probes(time.Minute, func(int) hold.Result { return hold.Succeeded })
-		if passed := report(); passed != 60 || n.held() {
-			t.Errorf("after probes have succeeded, %d reports pass; held: %v", passed, n.held())
-		}
+			if n.held() != c.held {
+				t.Errorf("%s: held is %v", name, n.held())
+			}
+		})
+	}
+}
+
+func TestWhenTokensObtainedSinceTheStartAreGuarded(t *testing.T) {
+	t.Run("after an interruption", func(t *testing.T) {
+		onNode(t, func(t *testing.T, n *node) {
+			wait(48 * time.Hour)
+			late := due("late")
+			late.NextRefreshAt = time.Now().Add(-time.Minute)
+			n.try(late, hold.Scheduled, hold.Refused)
+			n.trip()
+		})
+	})
+	t.Run("where no incident can bring them back", func(t *testing.T) {
+		onNode(t, func(t *testing.T, n *node) {
+			spec := n.crm().IntegrationSpec
+			spec.Overrides["refresh_reuse_ends"] = json.RawMessage(`"person"`)
+			if _, _, err := n.PutIntegration(t.Context(), "crm", spec, model.Secret{}); err != nil {
+				t.Fatal(err)
+			}
+			wait(48 * time.Hour)
+			n.trip()
+		})
 	})
 }
 
@@ -298,8 +327,8 @@ func TestProbesPreferTenantsWithoutRefusals(t *testing.T) {
 		older, other := due("0"), due("other")
 		older.NextRefreshAt = older.NextRefreshAt.Add(-time.Second)
 		first, second := n.enter(older, hold.Scheduled), n.enter(other, hold.Scheduled)
-		if refused, probe := <-first.decided, <-second.decided; refused == nil || probe != nil {
-			t.Errorf("the refused tenant gets %v, the other one %v", refused, probe)
+		if probe := <-second.decided; probe != nil || len(first.decided) > 0 {
+			t.Errorf("the refused tenant goes first, or the other one gets %v", probe)
 		}
 	})
 }
@@ -346,21 +375,21 @@ func TestProbesAreFewAlsoIfTheNodeKeepsRestarting(t *testing.T) {
 	onNode(t, func(t *testing.T, n *node) {
 		n.trip()
 		at := n.probes(time.Hour, func(int) hold.Result { return hold.Refused })
-		if len(at) != 8 || at[3] > 45*time.Second || !n.held() {
+		if len(at) != 10 || at[5] > 45*time.Second || !n.held() {
 			t.Errorf("probes after %v; held: %v", at, n.held())
 		}
 	})
 }
 
-func TestTwoProbesInARowEndAHold(t *testing.T) {
+func TestTwoProbesThatSucceedEndAHold(t *testing.T) {
 	onNode(t, func(t *testing.T, n *node) {
 		n.trip()
-		results := []hold.Result{hold.Succeeded, hold.Refused, hold.Inconclusive, hold.Succeeded, hold.Unanswered, hold.Succeeded, hold.Succeeded}
-		if at := n.probes(time.Minute, func(i int) hold.Result { return results[i] }); len(at) != len(results) || n.held() {
+		results := []hold.Result{hold.Succeeded, hold.Refused, hold.Inconclusive, hold.Unanswered, hold.Refused, hold.Refused, hold.Refused, hold.Refused, hold.Refused, hold.Succeeded}
+		if at := n.probes(time.Hour, func(i int) hold.Result { return results[i] }); len(at) != len(results) || n.held() {
 			t.Errorf("probes after %v; held: %v", at, n.held())
 		}
 		n.trip()
-		if pause := n.breaker.Wait("crm", time.Now()); pause != 27*time.Second {
+		if pause := n.breaker.Wait("crm", time.Now()); pause != 4*time.Second {
 			t.Errorf("the next hold begins with a pause of %v", pause)
 		}
 		n.told("integration:held grants_refused", "integration:released probes_succeeded", "integration:held grants_refused")
@@ -416,6 +445,7 @@ func TestAReleaseAcceptsOnlyTheLossOfOlderTokens(t *testing.T) {
 			}
 		}
 		wait(25 * time.Hour)
+		n.restart()
 		release()
 		n.trip()
 		n.told("integration:held grants_refused", "integration:released operator", "integration:held grants_refused")

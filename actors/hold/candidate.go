@@ -29,13 +29,15 @@ type candidate struct {
 	// proven is set if a refresh of grantd's brought the token, so that the grant was alive then.
 	// An imported token may have been dead on arrival.
 	proven bool
+	// final is set if the token is never tried again after a refusal, not even in an incident.
+	final bool
 }
 
 // candidateOf returns false for a refresh that the breaker leaves alone: presenting its credential
 // twice is harmless, or grantd knows already that the token may be spent. The rules for interrupted
 // refreshes decide about such a token, and a delay could miss the provider's grace period.
 func candidateOf(in *registry.Integration, rec *model.Account, cause Cause) (c candidate, guarded bool) {
-	c = candidate{tenant: rec.Tenant, cause: cause, due: rec.NextRefreshAt, expires: rec.ExpiresAt, obtained: rec.LastRefreshAt, proven: true}
+	c = candidate{tenant: rec.Tenant, cause: cause, due: rec.NextRefreshAt, expires: rec.ExpiresAt, obtained: rec.LastRefreshAt, proven: true, final: in.ReuseEndsOtherGrants()}
 	if rec.LastRefreshAt.IsZero() {
 		c.obtained, c.proven = rec.UpdatedAt, false
 		if rec.Failures > 0 { // each failure has moved UpdatedAt

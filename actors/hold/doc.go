@@ -1,9 +1,9 @@
 // Package hold is the breaker for dying grants. It holds the refreshes of an integration when the
 // provider refuses, one after the other and across customers, refresh tokens that grantd itself
-// has obtained.
+// has obtained before its last interruption.
 //
-// That is the symptom of a second user of the same grants: a snapshot that was put back, a clone,
-// or an old worker that still runs. A provider that rotates refresh tokens revokes a grant when a
+// That is the symptom of a second user of the same grants: a snapshot that was put back, or a
+// clone. A provider that rotates refresh tokens revokes a grant when a
 // spent token is presented, so each further refresh would cost a customer's connection.
 //
 // A refresh passes the [Breaker] before it queues in package limiter:

@@ -14,7 +14,7 @@ const (
 	// copy runs beside it, one of the two is then always first, and only the other sees refusals.
 	leastDelay = time.Second
 	mostDelay  = 4 * time.Second
-	// interruption is how late a refresh must be, and how long none must have succeeded, for another
+	// interruption is how late a refresh must be, and how long none must have been answered, for another
 	// slow start. A copy may have gone on during such a time.
 	interruption = 30 * time.Second
 	// otherTenantWait is how long a node without any success waits for another tenant's account.
@@ -32,10 +32,11 @@ type gate struct {
 	hold    registry.Hold // as it was read last
 	score   score
 	delay   time.Duration
-	// succeeded is when a refresh last did, on the wall clock: the monotonic clock does not count the
+	// since is the end of the last interruption, or the start of the process. answered is when a refresh last
+	// succeeded or was refused. Both are on the wall clock, because the monotonic clock does not count the
 	// time for which a machine was suspended.
-	succeeded time.Time
-	refused   time.Time // when a refresh last was
+	since, answered time.Time
+	refused         time.Time // when a refresh last was
 
 	// queue is bounded by the places of the shards' schedulers and by the number of waiting callers.
 	queue    []*Ticket
@@ -57,11 +58,18 @@ func (g *gate) restart() {
 // restartIfInterrupted begins a slow start after a time without refreshes, such as an outage of the
 // provider, a pause, or a snapshot with the machine's memory.
 func (g *gate) restartIfInterrupted(c *candidate, now time.Time) {
-	late := c.isDue(now.Add(-interruption))
-	if late && g.score.successes > 0 && !g.score.tripped() && now.Sub(g.succeeded) > interruption {
+	if !c.isDue(now.Add(-interruption)) || now.Sub(g.answered) <= interruption {
+		return
+	}
+	if g.since = now.Round(0); g.score.successes > 0 && !g.score.tripped() {
 		g.restart()
 	}
 }
+
+// isCurrent reports whether the breaker leaves a refresh alone because its token is younger than the last
+// interruption, and so is not from a snapshot. If the provider refuses it by mistake, an incident brings the
+// account back. Where none can, only a hold saves the other accounts, so the token stays guarded.
+func (g *gate) isCurrent(c *candidate) bool { return c.proven && !c.final && c.obtained.After(g.since) }
 
 // readHold takes the hold from the store. Each change of the hold begins another slow start.
 func (g *gate) readHold() {
@@ -94,13 +102,15 @@ const (
 )
 
 // worthOf returns the worth of a refresh. Until the first success, it assumes that those in flight are
-// refused, so that they belong to different tenants.
+// refused, so that they belong to different tenants. Later, a tenant leaves the window's last place to the
+// others, because its requests may hang.
 func (g *gate) worthOf(t *Ticket, now time.Time) worth {
 	sameTenant := func(other *Ticket) bool { return other.tenant == t.tenant }
+	wantsOthers := g.score.successes == 0 || len(g.inFlight) == g.score.window()-1
 	switch {
 	case !g.isEvidence(t, now):
 		return nothing
-	case !t.missed && g.score.suspects(t.tenant), g.score.successes == 0 && slices.ContainsFunc(g.inFlight, sameTenant):
+	case !t.missed && g.score.suspects(t.tenant), wantsOthers && slices.ContainsFunc(g.inFlight, sameTenant):
 		return little
 	}
 	return much
@@ -111,12 +121,18 @@ func (g *gate) isEvidence(t *Ticket, now time.Time) bool {
 	switch {
 	case !t.proven: // it may have been dead on arrival
 		return t.missed && g.score.successes == 0
-	case t.cause == Reported && !t.isDue(now):
-		// When a provider revokes some grants, callers report exactly those, so they are no sample.
-		// They only count while little else is known.
-		return !g.score.open() && now.Sub(g.hold.EndedAt) > relapseTime
+	case t.cause == Reported && !t.isDue(now): // A copy has not refreshed it yet, so it was revoked.
+		return false
 	}
-	return true
+	return !g.isCurrent(&t.candidate)
+}
+
+// isProof reports whether a stale copy would have been refused where this refresh has succeeded. That holds for
+// an account that is due, unless others wait whose refresh the node has missed: a copy may be stale only for those.
+func (g *gate) isProof(t *Ticket, now time.Time) bool {
+	missed := func(other *Ticket) bool { return other.missed }
+	return t.isDue(now) && !g.isCurrent(&t.candidate) && (t.proven || t.obtained.Before(g.since)) &&
+		(t.missed || !slices.ContainsFunc(g.queue, missed) && !slices.ContainsFunc(g.inFlight, missed))
 }
 
 // counts reports whether a refusal of the refresh adds to the score.
@@ -139,7 +155,7 @@ func (g *gate) notBefore(t *Ticket) (at time.Time) {
 // passesAtOnce reports whether a refresh needs no place in the window. No copy has a token that was
 // imported since this process began. Refreshes that would not count only wait for the first success.
 func (g *gate) passesAtOnce(t *Ticket, now time.Time) bool {
-	if !t.proven && !t.obtained.Before(g.breaker.started) {
+	if g.isCurrent(&t.candidate) || !t.proven && !t.obtained.Before(g.breaker.started) {
 		return true
 	}
 	return (g.score.open() || g.score.successes > 0 && !g.counts(t, now)) && !g.notBefore(t).After(now)
@@ -253,6 +269,9 @@ func (g *gate) probe(now time.Time) {
 
 // learn takes the result of a refresh.
 func (g *gate) learn(t *Ticket, r Result, oneTenant bool, now time.Time) {
+	if r == Succeeded || r == Refused {
+		g.answered = now.Round(0)
+	}
 	switch {
 	case !t.probeOf.IsZero() && !g.closed:
 		if r == Refused {
@@ -261,8 +280,7 @@ func (g *gate) learn(t *Ticket, r Result, oneTenant bool, now time.Time) {
 		g.store(func(h registry.Hold, now time.Time) registry.Hold { return endProbe(h, t.probeOf, r, now) }, func(bool) {})
 	case g.held() || t.exempt(g.hold):
 	case r == Succeeded:
-		g.succeeded = now.Round(0)
-		g.score.succeed(t.tenant)
+		g.score.succeed(t.tenant, g.isProof(t, now))
 	case r == Refused && g.isEvidence(t, now):
 		if g.refused, g.score.oneTenant = now, oneTenant; g.counts(t, now) {
 			g.score.refuse()

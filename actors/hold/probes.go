@@ -10,12 +10,13 @@ import (
 // another node, or an operator, came first.
 
 const (
-	// The pause between probes triples from firstPause to longestPause. That makes four probes in
-	// the first 40 seconds, before a token that was due expires, and eight in the first hour.
+	// The first quickProbes follow each other at once. Then the pause grows from firstPause to longestPause.
+	// That makes six probes before a token that was due expires, and ten in the first hour.
+	quickProbes  = 3
 	firstPause   = time.Second
-	pauseFactor  = 3
+	pauseFactor  = 4
 	longestPause = 30 * time.Minute
-	// enoughProbes that succeed in a row end a hold.
+	// enoughProbes that succeed end a hold.
 	enoughProbes = 2
 	// relapseTime is for how long after a hold the next one continues with its pauses.
 	relapseTime = time.Hour
@@ -23,8 +24,11 @@ const (
 
 // pauseAfter returns the pause after n probes that have not succeeded.
 func pauseAfter(n int) time.Duration {
+	if n < quickProbes {
+		return 0
+	}
 	pause := firstPause
-	for ; n > 0 && pause < longestPause; n-- {
+	for ; n > quickProbes && pause < longestPause; n-- {
 		pause *= pauseFactor
 	}
 	return min(pause, longestPause)
@@ -69,13 +73,12 @@ func endProbe(h registry.Hold, since time.Time, r Result, now time.Time) registr
 	}
 	switch r {
 	case Refused, Unanswered:
-		h.Successes = 0
 	case Inconclusive:
 		h.Probes, h.NextProbe = max(h.Probes-1, 0), now.Add(firstPause)
-	case Succeeded:
-		h.Probes, h.NextProbe = max(h.Probes-1, 0), now
+	case Succeeded: // As in the score, a success outweighs several refusals.
+		h.Probes, h.NextProbe = max(h.Probes-1-proofPoints/refusalPoints, 0), now
 		if h.Successes++; h.Successes >= enoughProbes {
-			return registry.Hold{Probes: h.Probes, EndedAt: now, ReleasedAt: h.ReleasedAt}
+			return h.Lifted(now)
 		}
 	}
 	return h

@@ -1,16 +1,20 @@
 package hold
 
-// The score is a cumulative sum that stays near zero while less than a third of the grants are
-// refused.
+// The score is a cumulative sum. A copy is refused for practically all accounts that are due, so the sum
+// stays near zero while less than four in five of them are refused.
 const (
 	refusalPoints = 2
+	// proofPoints are taken away by a success that a stale copy would not have had.
+	proofPoints = 8
+	// Any other success takes successPoints away, but only down to unprovenScore.
 	successPoints = 1
+	unprovenScore = holdScore - 6*refusalPoints
 	// holdScore begins a hold.
-	holdScore = 12
+	holdScore = 48
 	// startScore is that of a node which has no evidence yet: three refusals begin a hold.
 	startScore = holdScore - 3*refusalPoints
 	// doubtScore is the score from which a node delays its scheduled refreshes.
-	doubtScore = 2 * refusalPoints
+	doubtScore = unprovenScore - 2*proofPoints
 	// openAfter successes end the slow start.
 	openAfter = 32
 	// maxTenants bounds the tenants whose refusals are remembered.
@@ -39,9 +43,15 @@ type refusals struct {
 // restart begins a slow start.
 func (s *score) restart() { s.points, s.successes = startScore, 0 }
 
-func (s *score) succeed(tenant string) {
+// succeed adds a success. proof is set if a stale copy would have been refused.
+func (s *score) succeed(tenant string, proof bool) {
 	s.successes = min(s.successes+1, openAfter)
-	if s.points = max(s.points-successPoints, 0); s.points == 0 {
+	if proof {
+		s.points = max(s.points-proofPoints, 0)
+	} else if s.points > unprovenScore {
+		s.points -= successPoints
+	}
+	if s.points == 0 {
 		s.tenants = nil
 	}
 	if s.tenants[tenant] == nil {
@@ -94,7 +104,7 @@ func (s *score) doubtful() bool { return s.points >= doubtScore }
 func (s *score) open() bool { return s.successes >= openAfter }
 
 // window returns how many refreshes may be under way during the slow start: as many as would begin
-// a hold if all were refused, and one more for each success.
+// a hold if all were refused, up to six, and one more for each success.
 func (s *score) window() int {
-	return (holdScore-s.points+refusalPoints-1)/refusalPoints + s.successes
+	return (holdScore-max(s.points, unprovenScore)+refusalPoints-1)/refusalPoints + s.successes
 }

@@ -211,7 +211,7 @@ type Account struct {
 	Refusals int
 	// RefusedSince is the time of the first unrecognised refusal since the last
 	// refresh; zero: there was none. It counts only with Failures. Of a credential that is never
-	// refreshed, it is when a verification was refused that has to be confirmed.
+	// refreshed, it is when a verification was refused that has to be confirmed. See also [Account.RefusedAt].
 	RefusedSince time.Time
 	Claim        *Claim // of the refresh that is under way or was interrupted
 	// Logins are the times of the newest logins, if the provider limits their number. See
@@ -267,8 +267,29 @@ func (a *Account) MayRecover() bool {
 	return a.State == StateNeedsReauth && a.Reason == ReasonUnrecognised
 }
 
+// Refused reports whether the account needs_reauth on its provider's word alone, and still has the credential.
+// The provider may be mistaken, so an incident or an operator can ask for a retry. Entered values are left
+// out, because providers count failed logins.
+func (a *Account) Refused() bool {
+	if a.State != StateNeedsReauth || !a.Renews() || a.Kind == KindValuesExchange || a.Observed {
+		return false
+	}
+	return !slices.Contains([]string{ReasonOutcomeLost, ReasonOldBackup, ReasonMayBeSpent, ReasonNoRefreshToken, ReasonUnrecognised, ReasonRevokedAtProvider}, a.Reason)
+}
+
+// RefusedAt returns when the last request of an account that is [Account.Refused] began. Earlier versions did
+// not record that, so the time of the last change stands in.
+func (a *Account) RefusedAt() time.Time { return cmp.Or(a.RefusedSince, a.UpdatedAt) }
+
+// AwaitsRetry reports whether an account that is [Account.Refused] is in the schedule for one more request.
+func (a *Account) AwaitsRetry() bool {
+	return a.Refused() && !a.RefusedSince.IsZero() && !a.NextRefreshAt.IsZero()
+}
+
 // MayRefresh reports whether the state allows that the grant is alive.
-func (a *Account) MayRefresh() bool { return a.State == StateActive || a.MayRecover() }
+func (a *Account) MayRefresh() bool {
+	return a.State == StateActive || a.MayRecover() || a.AwaitsRetry()
+}
 
 // HoldsGrant reports whether the account's tokens belong to the grant, or come from the
 // refresh token, that has the id, and are alive as far as grantd knows.

@@ -21,6 +21,8 @@ type Event struct {
 	Reason      string    `json:"Reason"`
 	// ProviderMessage is [Failure.Message] of the refusal that caused the event, if there was one.
 	ProviderMessage string `json:"ProviderMessage,omitempty"`
+	// Incident names the incident in which the account was refused or has come back, if there is one.
+	Incident string `json:"Incident,omitempty"`
 	// Generation of the account after the change.
 	Generation  uint64 `json:"Generation"`
 	Integration string `json:"Integration"`

@@ -33,6 +33,7 @@ const (
 	WhatSalvaged             What = "refresh_salvaged"    // its answer was found in a journal
 	WhatNeverSent            What = "refresh_never_sent"  // its request was not sent and never will be
 	WhatRetriedUncertain     What = "refresh_retried"     // the old refresh token is sent once more
+	WhatRetryScheduled       What = "retry_scheduled"     // a refused credential is presented once more
 	WhatOutcomeLost          What = "refresh_outcome_lost"
 	WhatAnswerDiscarded      What = "refresh_discarded" // an answer came after the credential was replaced
 	WhatDisconnected         What = "disconnected"
@@ -62,6 +63,7 @@ const (
 const (
 	ReasonOutcomeLost    = "refresh_outcome_lost" // the answer that held the new refresh token was lost
 	ReasonOldBackup      = "used_since_backup"    // the account was restored, and its refresh token had been used after the backup
+	ReasonMayBeSpent     = "may_be_spent"         // the refresh token was not presented, because that could end another account's grant
 	ReasonNoRefreshToken = "no_refresh_token"     // the access token expired and there is no refresh token
 	ReasonValuesRefused  = "values_refused"       // the provider's API refused the values that a person had entered
 	ReasonUnrecognised   = "unrecognised_refusal" // the provider kept sending refusals that do not mention the grant, see [Account.MayRecover]

@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"encoding/binary"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -79,7 +80,7 @@ func (r *Registry) inherit(ctx context.Context, in, old *Integration, client MCP
 	if old != nil {
 		in.Version, in.CreatedAt, in.Pause, in.Hold = old.Version+1, old.CreatedAt, old.Pause, old.Hold
 		in.secret, in.secretVersion, in.HasSecret, in.rest = old.secret, old.secretVersion, old.HasSecret, old.rest
-		in.manage, in.Logo = old.manage, old.Logo
+		in.manage, in.Logo, in.Incident = old.manage, old.Logo, old.Incident
 	} else if err := r.checkRoom(); err != nil {
 		return err
 	}
@@ -96,17 +97,37 @@ func (r *Registry) inherit(ctx context.Context, in, old *Integration, client MCP
 	if err := r.sealKeys(ctx, in, old, keys); err != nil {
 		return err
 	}
-	if old != nil && sameClient(in, old) {
-		in.AcceptedAt = old.AcceptedAt
+	if old == nil {
+		return nil
+	}
+	if in.ClientEdit = (ClientEdit{At: now, Fields: clientChanges(old, in)}); in.ClientEdit.Fields == "" {
+		in.AcceptedAt, in.ClientEdit = old.AcceptedAt, old.ClientEdit
+	}
+	if in.Hold.On() && in.ClientID != old.ClientID { // The refusals may have been for the other client.
+		in.Hold.NextProbe = now
 	}
 	return nil
 }
 
-// sameClient reports whether the provider sees the same client, with the same credentials.
-func sameClient(a, b *Integration) bool {
-	return a.Provider == b.Provider && a.ClientID == b.ClientID && a.secretVersion == b.secretVersion &&
-		a.keys.clientVersion == b.keys.clientVersion && a.Certificate == b.Certificate &&
-		(len(a.Overrides)+len(b.Overrides) == 0 || sameJSON(a.Overrides, b.Overrides))
+// ClientEdit is an operator's last change of the client that the provider sees, or of its credentials.
+type ClientEdit struct {
+	At time.Time `json:"at"`
+	// Fields names what was changed, with commas in between. It has no values.
+	Fields string `json:"fields"`
+}
+
+// clientChanges returns [ClientEdit.Fields] for a change from a to b. A secret that was stored again counts as changed.
+func clientChanges(a, b *Integration) string {
+	changed := make(map[string]bool)
+	for _, name := range slices.AppendSeq(slices.Collect(maps.Keys(a.Overrides)), maps.Keys(b.Overrides)) {
+		changed[name] = !sameJSON(a.Overrides[name], b.Overrides[name])
+	}
+	maps.Copy(changed, map[string]bool{
+		"provider": a.Provider != b.Provider, "client_id": a.ClientID != b.ClientID, "client_secret": a.secretVersion != b.secretVersion,
+		"client_key": a.keys.clientVersion != b.keys.clientVersion, "client_certificate": a.Certificate != b.Certificate,
+	})
+	maps.DeleteFunc(changed, func(_ string, differs bool) bool { return !differs })
+	return strings.Join(slices.Sorted(maps.Keys(changed)), ", ")
 }
 
 // firstVersion returns a random version. An integration that is deleted and made again

@@ -15,7 +15,7 @@ type Hold struct {
 	Since time.Time `json:"since,omitzero"`
 	// Probes is the number of probes that have not succeeded. It sets the pause before the next.
 	Probes int `json:"probes,omitempty"`
-	// Successes is the number of probes in a row that have succeeded.
+	// Successes is the number of probes that have succeeded.
 	Successes int       `json:"successes,omitempty"`
 	NextProbe time.Time `json:"next_probe,omitzero"`
 	// EndedAt is when probes last ended a hold.
@@ -27,6 +27,11 @@ type Hold struct {
 
 // On reports whether refreshes are held.
 func (h Hold) On() bool { return !h.Since.IsZero() }
+
+// Lifted returns the hold after probes have shown that the grants are alive.
+func (h Hold) Lifted(now time.Time) Hold {
+	return Hold{Probes: h.Probes, EndedAt: now, ReleasedAt: h.ReleasedAt}
+}
 
 // ChangeHold replaces the hold of an integration by what change makes of it, and reports whether
 // that differs. change may be called several times. If the hold begins or ends, the same write adds

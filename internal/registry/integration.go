@@ -41,6 +41,8 @@ type Integration struct {
 	AcceptedAt time.Time
 	Pause      Pause
 	Hold       Hold
+	Incident   Incident
+	ClientEdit ClientEdit
 	Logo       Logo
 	CreatedAt  time.Time
 	UpdatedAt  time.Time // by an operator
@@ -256,6 +258,8 @@ type storedIntegration struct {
 	AcceptedAt    time.Time       `json:"accepted_at,omitzero"`
 	Pause         Pause           `json:"pause,omitzero"`
 	Hold          Hold            `json:"hold,omitzero"`
+	Incident      Incident        `json:"incident,omitzero"`
+	ClientEdit    ClientEdit      `json:"client_edit,omitzero"`
 	Logo          Logo            `json:"logo,omitzero"`
 	CreatedAt     time.Time       `json:"created_at"`
 	UpdatedAt     time.Time       `json:"updated_at"`
@@ -274,7 +278,7 @@ func (in *Integration) encode() ([]byte, error) {
 		IntegrationSpec: spec, ProviderName: in.Overrides["name"],
 		Secret: in.secret, SecretVersion: in.secretVersion, Version: in.Version, Broken: in.Broken, Reason: in.Reason, Since: in.Since, AcceptedAt: in.AcceptedAt, Pause: in.Pause, Hold: in.Hold, Logo: in.Logo,
 		Key: in.keys.client, KeyVersion: in.keys.clientVersion, DPoP: in.keys.dpop, DPoPVersion: in.keys.dpopVersion,
-		Manage: in.manage.token, ManageVersion: in.manage.version,
+		Manage: in.manage.token, ManageVersion: in.manage.version, Incident: in.Incident, ClientEdit: in.ClientEdit,
 		CreatedAt: in.CreatedAt, UpdatedAt: in.UpdatedAt, DeletedAt: in.DeletedAt,
 	})
 	if err != nil {
@@ -327,7 +331,7 @@ func (r *Registry) decodeIntegration(id string, b []byte) (*Integration, error) 
 		return nil, fmt.Errorf("integration %s: %w", id, err)
 	}
 	in := &Integration{
-		IntegrationSpec: s.IntegrationSpec, ID: id, rest: rest,
+		IntegrationSpec: s.IntegrationSpec, ID: id, rest: rest, Incident: s.Incident, ClientEdit: s.ClientEdit,
 		manage:    sealedManage{token: s.Manage, version: s.ManageVersion},
 		HasSecret: len(s.Secret) > 0, secret: s.Secret, secretVersion: s.SecretVersion,
 		HasKey: len(s.Key) > 0, keys: sealedKeys{client: s.Key, clientVersion: s.KeyVersion, dpop: s.DPoP, dpopVersion: s.DPoPVersion}, opened: &openedKeys{},
@@ -382,7 +386,7 @@ func (r *Registry) baseEntry(spec IntegrationSpec) (catalog.Provider, error) {
 	return facts, nil
 }
 
-func sameJSON(a, b map[string]json.RawMessage) bool {
+func sameJSON(a, b any) bool {
 	x, errX := json.Marshal(a)
 	y, errY := json.Marshal(b)
 	return errX == nil && errY == nil && bytes.Equal(x, y)

@@ -314,7 +314,7 @@ func (r *Registry) rememberIntegration(id string, value []byte, rev uint64) erro
 		if err := r.takeIntegration(id, value, rev); err != nil {
 			return err
 		}
-		if in, _ := r.Integration(id); had && in.Version == old.Version && in.Broken == old.Broken && in.Pause == old.Pause && in.Hold == old.Hold {
+		if in, _ := r.Integration(id); had && in.Version == old.Version && in.Broken == old.Broken && in.Pause == old.Pause && in.Hold == old.Hold && in.Incident == old.Incident {
 			return nil // only its secrets were sealed again
 		}
 	}
