@@ -18,10 +18,11 @@ func TestShortLifetimeIsForgottenWhenItIsOver(t *testing.T) {
 		if _, err := r.system.Refresh(t.Context(), ref, nil); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(20 * time.Minute)
-		stale := r.get(ref).Generation
-		if _, err := r.system.Refresh(t.Context(), ref, &stale); err != nil { // a caller's 401
-			t.Fatal(err)
+		for range 2 {
+			time.Sleep(20 * time.Minute)
+			if err := r.report(ref); err != nil {
+				t.Fatal(err)
+			}
 		}
 		if a := r.get(ref); a.LearnedLifetime != 20*time.Minute || a.ExpiresAt.Sub(a.LastRefreshAt) != 20*time.Minute {
 			t.Fatalf("learned %v, and the next token is trusted for %v", a.LearnedLifetime, a.ExpiresAt.Sub(a.LastRefreshAt))
@@ -37,22 +38,47 @@ func TestShortLifetimeIsForgottenWhenItIsOver(t *testing.T) {
 	})
 }
 
-// An API answers 401 for a missing right, so it refuses the next token too.
-func TestLifetimeIsNotLearnedIfTheNewTokenIsRefusedToo(t *testing.T) {
-	bubble(t, func(t *testing.T, r *rig) {
-		r.faults.set(func(f *faults) { f.told = func(_ model.TokenRequest, g *model.Grant) { g.ExpiresIn = 0 } })
-		ref, _ := r.account("crm")
-		if _, err := r.system.Refresh(t.Context(), ref, nil); err != nil {
-			t.Fatal(err)
-		}
-		time.Sleep(65 * time.Second)
-		if err := errors.Join(r.report(ref), r.report(ref)); err != nil {
-			t.Fatal(err)
-		}
-		if a := r.get(ref); a.LearnedLifetime != 0 || a.ExpiresAt.Sub(a.LastRefreshAt) != time.Hour {
-			t.Errorf("learned %v, and the token is trusted for %v", a.LearnedLifetime, a.ExpiresAt.Sub(a.LastRefreshAt))
-		}
-	})
+func TestLifetimeIsLearnedFromTwoTokensInARow(t *testing.T) {
+	const m, unreported = time.Minute, -1
+	for name, tc := range map[string]struct {
+		ages    []time.Duration // at which one token after the other is reported
+		restart bool            // before each report
+		want    time.Duration
+	}{
+		"one report":                   {ages: []time.Duration{70 * time.Second}, want: time.Hour},
+		"the new token is refused too": {ages: []time.Duration{2 * m, 0}, want: time.Hour},
+		"a good token in between":      {ages: []time.Duration{2 * m, unreported, 2 * m}, want: time.Hour},
+		"tokens that expire early":     {ages: []time.Duration{20 * m, 20 * m}, want: 20 * m},
+		"across restarts":              {ages: []time.Duration{20 * m, 20 * m}, restart: true, want: 20 * m},
+		"a stray report first":         {ages: []time.Duration{2 * m, 20 * m}, want: 20 * m},
+		"a stray report afterwards":    {ages: []time.Duration{20 * m, 20 * m, 2 * m}, want: 20 * m},
+		"the lifetime shrinks again":   {ages: []time.Duration{20 * m, 20 * m, 5 * m, 5 * m}, want: 5 * m},
+		"a young token refutes it":     {ages: []time.Duration{2 * m, 2 * m, 0}, want: time.Hour},
+	} {
+		t.Run(name, func(t *testing.T) {
+			bubble(t, func(t *testing.T, r *rig) {
+				r.faults.set(func(f *faults) { f.told = func(_ model.TokenRequest, g *model.Grant) { g.ExpiresIn = 0 } })
+				ref, _ := r.account("crm")
+				for _, age := range append([]time.Duration{unreported}, tc.ages...) {
+					var stale *uint64
+					if age != unreported {
+						time.Sleep(age)
+						stale = new(r.get(ref).Generation)
+					}
+					if tc.restart {
+						r.stop()
+						r.start()
+					}
+					if _, err := r.system.Refresh(t.Context(), ref, stale); err != nil {
+						t.Fatal(err)
+					}
+				}
+				if a := r.get(ref); a.ExpiresAt.Sub(a.LastRefreshAt).Round(m) != tc.want {
+					t.Errorf("the last token is trusted for %v, want %v", a.ExpiresAt.Sub(a.LastRefreshAt), tc.want)
+				}
+			})
+		})
+	}
 }
 
 // TestRefreshTokenThatEndsFirstIsUsedInTime: a Keycloak whose access tokens live for

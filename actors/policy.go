@@ -214,7 +214,7 @@ const learnedLifetimeTTL = 24 * time.Hour
 // relearn returns the learned lifetime for the token of a generation. The provider may have
 // given short lifetimes only for a while. So about once a day one token is assumed to live
 // twice as long. If it does, the next ones are, too, until the usual lifetime is reached
-// (0). If it does not, a caller's 401 corrects the lifetime.
+// (0). If it does not, callers' reports correct the lifetime.
 func (p Policy) relearn(learned, catalogue time.Duration, generation uint64) time.Duration {
 	if learned <= 0 {
 		return 0

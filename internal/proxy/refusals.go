@@ -43,20 +43,6 @@ func (p *Proxy) report(ctx context.Context, f *forward) (*model.Token, error) {
 	return &token, nil
 }
 
-// correctLifetime is called when the API has also refused the token that replaced a refused one. That is
-// usually not worth a report. But if the new token is assumed to expire before the old one would have, the
-// actor has taken the first report for the end of a lifetime, and only a second report makes it drop that.
-func (p *Proxy) correctLifetime(ctx context.Context, f *forward, firstExpiry time.Time) {
-	if f.token.ExpiresAt.IsZero() || !f.token.ExpiresAt.Before(firstExpiry) {
-		return
-	}
-	ctx, cancel := context.WithTimeout(ctx, reportTimeout)
-	defer cancel()
-	if account, err := p.Accounts.Account(ctx, f.Ref); err == nil && account.ExpiryAssumed {
-		_, _ = p.report(ctx, f) // The caller gets the API's answer in any case.
-	}
-}
-
 const (
 	// reportCooldown is how long refusals are not reported after a new token has not helped.
 	reportCooldown = time.Minute

@@ -48,12 +48,6 @@ func (r *renewing) Token(context.Context, model.Ref, time.Duration) (model.Token
 	return r.token, nil
 }
 
-func (r *renewing) Account(ctx context.Context, ref model.Ref) (model.Account, error) {
-	account, err := r.Accounts.Account(ctx, ref)
-	account.ExpiryAssumed = true
-	return account, err
-}
-
 func (r *renewing) Refresh(context.Context, model.Ref, *uint64) (model.Account, error) {
 	r.token.Generation++
 	r.token.ExpiresAt = time.Now().Add(r.lifetime)
@@ -128,25 +122,6 @@ func TestATokenThatDidNotHelpIsNotReportedUntilItMayHaveExpired(t *testing.T) {
 			}
 			if account.token.Generation != want {
 				t.Errorf("tokens that live for %v were refreshed %d times in five minutes, want %d", lifetime, account.token.Generation, want)
-			}
-		})
-	}
-}
-
-// The leader takes a report for the end of the token's lifetime, and only a second report corrects that.
-func TestANewTokenIsReportedIfTheFirstReportHasShortenedItsLifetime(t *testing.T) {
-	for lifetime, want := range map[time.Duration]uint64{time.Hour: 1, 65 * time.Second: 2} {
-		synctest.Test(t, func(t *testing.T) {
-			p := plainProxy(t)
-			token := model.Token{Kind: model.KindOAuth2, Secret: model.NewSecret("a-token"), ExpiresAt: time.Now().Add(time.Hour)}
-			account := &renewing{Accounts: p.Accounts, token: token, lifetime: lifetime}
-			p.Accounts = account
-			time.Sleep(65 * time.Second)
-			for range 3 {
-				expectStatus(t, p, "401")
-			}
-			if account.token.Generation != want {
-				t.Errorf("with a new lifetime of %v, there were %d reports, want %d", lifetime, account.token.Generation, want)
 			}
 		})
 	}

@@ -22,7 +22,6 @@ import (
 // token, it sends the request once more with a new one, if it still has the body.
 func (p *Proxy) RoundTrip(req *http.Request) (*http.Response, error) {
 	f := forwardOf(req.Context())
-	firstExpiry := f.token.ExpiresAt
 	for {
 		sent := time.Now()
 		res, err := p.send(req, f)
@@ -38,7 +37,6 @@ func (p *Proxy) RoundTrip(req *http.Request) (*http.Response, error) {
 		case f.verdict != verdict.Refused:
 			f.target.apiEvidence.accepted(f.token.Generation, sent)
 		case f.renewed:
-			p.correctLifetime(req.Context(), f, firstExpiry)
 			f.target.apiEvidence.refusedAgain(f.token, time.Now())
 		default:
 			f.renewed = true

@@ -1,0 +1,82 @@
+package actors
+
+import (
+	"time"
+
+	"github.com/grantd/grantd/internal/model"
+)
+
+// If a provider does not say how long its tokens live, grantd assumes a lifetime, and corrects it from
+// callers' reports. One report shows nothing, because APIs also refuse valid tokens. The account's history
+// keeps the first report, so that it outlasts the actor and a change of the leader.
+
+// reasonBeforeExpiry is the reason of [model.WhatTokenRefused] if a token was reported before its assumed expiry.
+const reasonBeforeExpiry = "before_assumed_expiry"
+
+// minLearnedLifetime is how old a reported token must be for the report to show its lifetime.
+const minLearnedLifetime = time.Minute
+
+// unlearnLifetime drops a learned lifetime if a caller reports a token that has only just been issued. The API
+// then refuses requests for another reason than a token's age, as it probably did when the lifetime was learned.
+func (a *account) unlearnLifetime(now time.Time) {
+	if a.rec.LearnedLifetime == 0 || now.Sub(a.rec.LastRefreshAt) >= minLearnedLifetime {
+		return
+	}
+	after := a.rec.Clone()
+	after.LearnedLifetime = 0
+	lines := a.lines(model.WhatLifetimeCorrected, "", "a caller was refused with a new token too, so grantd no longer assumes a lifetime of "+a.rec.LearnedLifetime.Round(time.Second).String())
+	if err := a.commit(after, lines, nil); err != nil {
+		_ = a.ensure()
+	}
+}
+
+// learnLifetime notes a report about a token whose lifetime was only assumed. If the previous token was
+// reported too, the greater of the two ages becomes the lifetime of the next tokens.
+func (a *account) learnLifetime() {
+	rec := a.rec
+	now := time.Now().UTC()
+	if rec.State != model.StateActive || rec.Observed || !rec.ExpiryAssumed || rec.LastRefreshAt.IsZero() || !now.Before(rec.ExpiresAt) {
+		return
+	}
+	lived := now.Sub(rec.LastRefreshAt)
+	if lived < minLearnedLifetime { // a token that never worked says nothing about lifetimes
+		return
+	}
+	h, err := a.shard.store.History(a.ref, 0, historyPage)
+	if err != nil || !reportedAt(h.Lines, rec.Generation).IsZero() {
+		return
+	}
+	after := rec.Clone()
+	lines := a.lines(model.WhatTokenRefused, reasonBeforeExpiry, "a caller was refused after "+lived.Round(time.Second).String())
+	if previous := ageWhenReported(h.Lines, rec.Generation-1); previous > 0 {
+		after.LearnedLifetime, after.ExpiresAt = max(lived, previous), now
+		if after.Failures == 0 { // else the back-off holds
+			after.NextRefreshAt = now
+		}
+		lines = append(lines, a.lines(model.WhatLifetimeCorrected, "", "two tokens in a row were refused early, so grantd assumes a lifetime of "+after.LearnedLifetime.Round(time.Second).String())...)
+	}
+	if err := a.commit(after, lines, nil); err != nil {
+		_ = a.ensure()
+	}
+}
+
+// reportedAt returns when the token of a generation was reported before its assumed expiry, or the zero time.
+func reportedAt(history []model.NumberedLine, generation uint64) time.Time {
+	for _, l := range history {
+		if l.Generation == generation && l.What == model.WhatTokenRefused && l.Reason == reasonBeforeExpiry {
+			return l.At
+		}
+	}
+	return time.Time{}
+}
+
+// ageWhenReported returns how old the token of a generation was at [reportedAt], or 0 if the history does not tell.
+func ageWhenReported(history []model.NumberedLine, generation uint64) time.Duration {
+	reported := reportedAt(history, generation)
+	for _, l := range history {
+		if !reported.IsZero() && l.Generation == generation && l.What == model.WhatRefreshed {
+			return reported.Sub(l.At)
+		}
+	}
+	return 0
+}
