@@ -304,20 +304,35 @@ func (r *report) strained(x Exchange, to time.Time) bool {
 }
 
 // deadMeansDead checks I4: after the provider has said that a grant is dead, no request uses
-// that grant.
+// that grant, except for a retry that the history has announced since. TestBadDays bounds their number.
 func (r *report) deadMeansDead() {
 	dead := make(map[string]Exchange)
 	for _, x := range r.Exchanges {
 		if x.GrantType != grantRefresh {
 			continue
 		}
-		if d, ok := dead[x.Grant]; ok && !r.astray(d, x.Sent) && !r.unknown(d, x) {
+		if d, ok := dead[x.Grant]; ok && !r.astray(d, x.Sent) && !r.unknown(d, x) && !r.grantRetried(x.Grant, d.Sent, x.Sent) {
 			r.add("I4: %s: process %d sent a refresh at %v although process %d was told at %v that the grant is dead", r.owner[x.Grant], x.Process, x.Sent, d.Process, d.Got)
 		}
 		if x.Code == codeDead && !r.lost(x) {
 			dead[x.Grant] = x
 		}
 	}
+}
+
+// grantRetried reports whether the account of a grant got a retry between two times.
+func (r *report) grantRetried(grant string, from, to time.Time) bool {
+	return slices.ContainsFunc(r.Cases, func(c Case) bool { return c.Ref == r.owner[grant] && c.retried(from, to) })
+}
+
+// retried reports whether the history announces a retry between two times, or has lost the lines of that time.
+func (c *Case) retried(from, to time.Time) bool {
+	if len(c.Lines) > 0 && c.Lines[0].Number > 0 && c.Lines[0].At.After(from) {
+		return true
+	}
+	return slices.ContainsFunc(c.Lines, func(l model.NumberedLine) bool {
+		return l.What == model.WhatRetryScheduled && l.At.After(from) && !l.At.After(to)
+	})
 }
 
 // next returns when the grant of an exchange was used again. If it was not used again, next
@@ -340,6 +355,9 @@ func (r *report) judged() {
 		}
 		if r.shared(v.Grant) {
 			continue // the other checks know which cluster could know what
+		}
+		if v.Rule == "I4" && r.grantRetried(v.Grant, time.Time{}, r.Exchanges[len(r.Exchanges)-1].Sent) {
+			continue // deadMeansDead checks each request
 		}
 		if v.Rule == "I1" || !slices.ContainsFunc(r.Exchanges, excuse) {
 			r.add("%s: %s: the provider saw: %s", v.Rule, r.owner[v.Grant], v.What)
