@@ -297,7 +297,11 @@ func isPowerOfTwo(n int) bool { return n > 0 && n&(n-1) == 0 }
 func (c *settleContext) wait(a *model.Account, f *model.Failure) time.Duration {
 	switch f.Class {
 	case model.Unrecognised:
-		return c.policy.backoff().AfterRefusal(a.Refusals, c.jitter)
+		wait := c.policy.backoff().AfterRefusal(a.Refusals, c.jitter)
+		if c.unproven && a.Kind == model.KindOAuth2 { // Everybody may be refused, so it goes on like a probe once its token has expired.
+			wait = min(wait, max(a.ExpiresAt.Sub(c.now), c.policy.backoff().DuringTrouble(c.now.Sub(a.RefusedSince))))
+		}
+		return wait
 	case model.Misconfigured:
 		// It is the integration that waits, not the account; when that is mended, its
 		// accounts go on at once.

@@ -21,6 +21,12 @@ func (b Backoff) AfterRefusal(n int, r float64) time.Duration {
 	return retry.Backoff(2*n-1, 30*b.Min, b.Max, r) // two doublings for each refusal
 }
 
+// DuringTrouble is the longest pause of an account without a token, after refusals that may concern
+// everybody have lasted for some time.
+func (b Backoff) DuringTrouble(length time.Duration) time.Duration {
+	return max(length/outageShare, 20*b.Min)
+}
+
 // maxRecoveryBackoff bounds the pause between two tries of an account that may recover.
 const maxRecoveryBackoff = 24 * time.Hour
 
