@@ -104,12 +104,12 @@ func (l *Limiter) attributeClient(s *state, in *registry.Integration, rec *model
 	if s.suspect == (model.Ref{}) {
 		s.suspect = rec.Ref
 	}
-	final := rec.Refusals+1 >= l.policy.Refusals && !neverHadToken(rec)
-	final = final && now.Sub(last.at) >= l.policy.Backoff.AfterRefusal(rec.Refusals, 0) && !s.successes.ofOthersSince(rec, rec.UpdatedAt, now)
+	nothingWorked := !neverHadToken(rec) && !s.successes.ofOthersSince(rec, rec.UpdatedAt, now) // since its last try
+	final := nothingWorked && rec.Refusals+1 >= l.policy.Refusals && now.Sub(last.at) >= l.policy.Backoff.AfterRefusal(rec.Refusals, 0)
 	switch {
 	case (final || s.twoCustomers(s.suspect, rec.Ref, now)) && !s.mayWork(now):
 		return f, false
-	case final || !works:
+	case final || !works || nothingWorked && rec.Refusals > 0:
 		return concernsAccount(f, "the client is refused for this account, and it is not known yet whether it works for others: "), true
 	}
 	return concernsAccount(f, "the client is refused for this account, and works for others: "), false
