@@ -74,7 +74,8 @@ type Selection struct {
 	Arrived   []wire.Account // their tokens have arrived, which is not recorded yet
 	InDoubt   []wire.Account // it is not known whether their tokens have arrived; see Assume
 	Adopting  []wire.Account // their adoption is unfinished
-	// Untracked accounts are written without a record. They have no token that a refresh could spend.
+	// Untracked accounts are written without a record. They have no token that a refresh could spend,
+	// or the target leaves them out.
 	Untracked []wire.Account
 	// InFiles and Delivered were delivered earlier, to a file or to another target.
 	InFiles, Delivered []wire.Account
@@ -92,7 +93,9 @@ func (h *HandBack) Select(ctx context.Context, accounts []wire.Account) *Selecti
 		switch {
 		case !a.AdoptedAt.IsZero(), a.Handover.Is(wire.HandoverAdopting):
 			into = &s.Adopting
-		case a.Handover == nil && rec.Settled():
+		case h.WritesRefused && !a.Observed && rec.LooksRefused():
+			into = &s.Refreshed
+		case a.Handover == nil && (rec.Settled() || rec.LooksRefused()):
 			into = &s.Untracked
 		case !a.Observed:
 			into = &s.Refreshed

@@ -59,6 +59,9 @@ type HandBack struct {
 	Target Target // nil in Run: nothing is written
 	// ToFile says that the target is a file, which can be lost before the other system reads it.
 	ToFile bool
+	// WritesRefused says that the target also takes the tokens of refused accounts. Those accounts must be stopped
+	// like active ones, because a retry could present their tokens. Otherwise they stay with grantd.
+	WritesRefused bool
 	// Progress is told how many accounts have made a step; nil: it is not.
 	Progress func(step string, done, total int)
 }

@@ -127,7 +127,7 @@ func (o *handBackFlags) handBack(ctx context.Context, in *input, c *client.Clien
 		return err
 	}
 	table.options.Integration = sharedIntegration(accounts)
-	plan := adoption.HandBack{Grantd: adopting{c}, Target: table, ToFile: o.update == ""}
+	plan := adoption.HandBack{Grantd: adopting{c}, Target: table, ToFile: o.update == "", WritesRefused: o.update == "" && !o.plain}
 	if plan.ToFile {
 		plan.Target = file
 	}
@@ -207,7 +207,7 @@ func reportLeftOut(in *input, s *adoption.Selection, dead map[string]bool) {
 		fmt.Fprintf(in.Stderr, "Left out: %d observed accounts, whose newest tokens the other system has.\n", n)
 	}
 	if len(dead) > 0 {
-		fmt.Fprintf(in.Stderr, "Left out: %d accounts whose grants no longer work, such as %s. Their customers must connect again.\n", len(dead), slices.Min(slices.Collect(maps.Keys(dead))))
+		fmt.Fprintf(in.Stderr, "Left out: %d accounts whose grants no longer work, such as %s. Their customers must connect again. If the provider has refused them by mistake, run grantd retry, and then this command again.\n", len(dead), slices.Min(slices.Collect(maps.Keys(dead))))
 	}
 }
 

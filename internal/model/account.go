@@ -270,8 +270,11 @@ func (a *Account) MayRecover() bool {
 // Refused reports whether the account needs_reauth on its provider's word alone, and still has the credential.
 // The provider may be mistaken, so an incident or an operator can ask for a retry. Entered values are left
 // out, because providers count failed logins.
-func (a *Account) Refused() bool {
-	if a.State != StateNeedsReauth || !a.Renews() || a.Kind == KindValuesExchange || a.Observed {
+func (a *Account) Refused() bool { return a.LooksRefused() && a.Renews() }
+
+// LooksRefused is [Account.Refused] for a record that may lack its secrets, as one from another node does.
+func (a *Account) LooksRefused() bool {
+	if a.State != StateNeedsReauth || !a.Kind.Refreshes() || a.Kind == KindValuesExchange || a.Observed {
 		return false
 	}
 	return !slices.Contains([]string{ReasonOutcomeLost, ReasonOldBackup, ReasonMayBeSpent, ReasonNoRefreshToken, ReasonUnrecognised, ReasonRevokedAtProvider}, a.Reason)

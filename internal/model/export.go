@@ -19,9 +19,10 @@ type ExportQuery struct {
 }
 
 // Settled reports whether the account's newest credentials are here, and nothing here will replace them:
-// it was handed back, its grant has ended, or its kind is never refreshed.
+// it was handed back, its grant has ended, or its kind is never refreshed. An account that is
+// [Account.Refused] is not settled, because a retry can present its token at any time.
 func (a *Account) Settled() bool {
-	return !a.Kind.Refreshes() || !a.MayRefresh() || a.Observed && !a.HandedBackAt.IsZero()
+	return !a.Kind.Refreshes() || !a.MayRefresh() && !a.Refused() || a.Observed && !a.HandedBackAt.IsZero()
 }
 
 // ExportPage is the answer. A page can be empty and still have a Next. Accounts are sent between

@@ -1,0 +1,12 @@
+package model
+
+import "testing"
+
+func TestARefusedAccountIsSettledOnlyOnceItIsObserved(t *testing.T) {
+	for _, observed := range []bool{false, true} {
+		a := Account{Kind: KindOAuth2, State: StateNeedsReauth, Reason: "invalid_grant", RefreshToken: Sealed("token"), Observed: observed}
+		if a.Settled() != observed || a.Refused() == observed {
+			t.Errorf("observed %v: settled %v, open to retries %v", observed, a.Settled(), a.Refused())
+		}
+	}
+}
