@@ -50,11 +50,17 @@ func (m retryRefused) apply(a *account) {
 			return model.ErrDisconnected
 		case rec.State == model.StateActive, rec.AwaitsRetry(), !m.refusedBefore.IsZero() && rec.RefusedAt().After(m.refusedBefore):
 			return nil
+		case rec.MayRecover() && in.RetryObstacle(rec) == "":
+			if a.job != nil || a.mayTryAgain(time.Now()) {
+				return nil
+			}
 		case !in.MayRetry(rec):
 			return &model.Unavailable{Err: model.ErrNeedsReauth, Reason: rec.Reason}
 		}
 		after := a.rec.Clone()
-		after.RefusedSince, after.NextRefreshAt, after.Failures = after.RefusedAt(), time.Now().UTC(), 1
+		if after.NextRefreshAt = time.Now().UTC(); after.Refused() {
+			after.RefusedSince, after.Failures = after.RefusedAt(), 1
+		}
 		return a.commit(after, a.lines(model.WhatRetryScheduled, "", "the refused credential is presented once more, because "+m.why), nil)
 	})
 	m.reply <- result{account: a.rec, err: err}

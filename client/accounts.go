@@ -28,6 +28,10 @@ type AccountFilter struct {
 	Expiring    bool          // only those whose credential expires within 14 days
 	Cursor      string        // of the page before; empty: the first page
 	Limit       int           // 1 to 1000; 0: the server's default
+
+	// RefusedSince, a time in RFC 3339, selects the accounts in needs_reauth that were refused since then.
+	// Incident, the id of an integration's latest incident, selects those refused since that began.
+	RefusedSince, Incident string
 }
 
 // CreateAccount makes an account from credentials, or brings new ones to an
@@ -86,6 +90,8 @@ func (c *Client) Accounts(ctx context.Context, f AccountFilter) (wire.AccountLis
 	q.Set("find", f.Find)
 	q.Set("fact", f.Fact)
 	q.Set("variable", f.Variable)
+	q.Set("refused_since", f.RefusedSince)
+	q.Set("incident", f.Incident)
 	q.Set("user", f.User)
 	if f.Shared {
 		q.Set("shared", "true")
@@ -141,6 +147,16 @@ func (c *Client) Refresh(ctx context.Context, account string, stale *uint64) (wi
 // result in LastCheck. A refusal by the provider is a result, and no error.
 func (c *Client) CheckAccount(ctx context.Context, account string) (wire.Account, error) {
 	path, err := accountPath(account, "/check")
+	if err != nil {
+		return wire.Account{}, err
+	}
+	return call[wire.Account](ctx, c, "POST", path, nil, nil)
+}
+
+// Retry has the stored credential of an account in needs_reauth presented once more. It does not wait for the
+// provider: read the account until [wire.Account.AwaitsRetry] is false. It can be repeated.
+func (c *Client) Retry(ctx context.Context, account string) (wire.Account, error) {
+	path, err := accountPath(account, "/retry")
 	if err != nil {
 		return wire.Account{}, err
 	}

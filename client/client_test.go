@@ -62,6 +62,7 @@ func TestCallsAreTheDocumentedRequests(t *testing.T) {
 		{"PATCH /v1/accounts/acme/gh {\"name\":\"Acme Corp\"}", func(c *client.Client) error { _, err := c.Rename(ctx, account, "Acme Corp"); return err }},
 		{`POST /v1/revocation-notices {"occurred_at":null}`, func(c *client.Client) error { _, err := c.ReportRevocation(ctx, wire.RevocationNotice{}); return err }},
 		{"POST /v1/accounts/acme/gh/check", func(c *client.Client) error { _, err := c.CheckAccount(ctx, account); return err }},
+		{"POST /v1/accounts/acme/gh/retry", func(c *client.Client) error { _, err := c.Retry(ctx, account); return err }},
 		{"POST /v1/accounts/acme/gh/hand-back", func(c *client.Client) error { _, err := c.HandBack(ctx, account); return err }},
 		{"POST /v1/accounts/acme/gh/handover {\"state\":\"stopped\"}", func(c *client.Client) error {
 			_, err := c.RecordHandover(ctx, account, wire.HandoverStep{State: wire.HandoverStopped})

@@ -237,4 +237,5 @@ func (m *message) event(e *model.Event) {
 		m.element(11, valid(e.User))
 	}
 	m.texts(12, e.Labels.Map())
+	m.text(13, e.Incident)
 }

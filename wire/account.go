@@ -93,6 +93,9 @@ type Account struct {
 	CredentialExpiresAt Time `json:"credential_expires_at,omitzero"`
 	// LastCheck is the latest test of a key or a password at the provider's API; absent: none is known.
 	LastCheck *Check `json:"last_check,omitempty"`
+	// Retry says whether an account in needs_reauth can be tried again. Only the HTTP calls that get, list or
+	// retry accounts return it.
+	Retry *Retry `json:"retry,omitempty"`
 	// APIBaseURLs are the addresses of the provider's API that the proxy calls, first the
 	// one that it calls by default. Only GET /v1/accounts/{tenant}/{account} returns them;
 	// absent: none is known.

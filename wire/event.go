@@ -29,6 +29,8 @@ type EventData struct {
 	// ProviderMessage is the provider's own explanation of a refusal, as one line of plain text with at most
 	// 240 characters. It is meant for people. Programs should look at Reason.
 	ProviderMessage string `json:"provider_message,omitempty"`
+	// Incident is the id of the [Incident] in which the account was refused or has come back, if there is one.
+	Incident string `json:"incident,omitempty"`
 	// Generation of the account after the change.
 	Generation uint64 `json:"generation,omitempty"`
 	// Lost is the number of events in a gap, of all accounts. Only keys that see all

@@ -181,6 +181,8 @@ type IntegrationInfo struct {
 	// refreshed, and none can be connected. Absent: it is not paused.
 	PausedAt    Time   `json:"paused_at,omitzero"`
 	PauseReason string `json:"pause_reason,omitempty"`
+	// Incident is the latest incident, which may be closed. It is absent if there has been none.
+	Incident *Incident `json:"incident,omitempty"`
 	// HeldAt is when grantd began to hold the integration's refreshes, because the provider refused
 	// one refresh token after the other. Absent: they are not held.
 	HeldAt    Time `json:"held_at,omitzero"`

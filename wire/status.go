@@ -54,8 +54,11 @@ type Finding struct {
 	// "invalid_client". Text has it too.
 	Reason string `json:"reason,omitempty"`
 	// Condition tells the findings of one check apart. For "webhooks" it is "disabled", "failing", "delayed"
-	// or "parked". For "provider" it is "host" if only the accounts at one host are affected.
+	// or "parked". For "provider" it is "host" if only the accounts at one host are affected. For "incident" it is
+	// "recovered" if a refused account works again. For "needs_reauth" it is "incident" while one is open.
 	Condition string `json:"condition,omitempty"`
+	// Incident is the id of the incident that the finding is about.
+	Incident string `json:"incident,omitempty"`
 }
 
 // BackupSchedule describes the backups that the cluster makes by itself.

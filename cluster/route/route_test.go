@@ -126,6 +126,10 @@ func (n *node) NoteScopeRefusal(ctx context.Context, _ model.Ref, _ model.ScopeR
 func (n *node) CheckCredential(ctx context.Context, _ model.Ref) (model.Account, error) {
 	return account(), n.do(ctx, "check")
 }
+
+func (n *node) Retry(ctx context.Context, _ model.Ref) (model.Account, error) {
+	return account(), n.do(ctx, "retry")
+}
 func (n *node) NoteRevoked(ctx context.Context, _ model.Ref, _ model.RevocationNotice) (model.NoticeResult, error) {
 	return model.NoticeRevoked, n.do(ctx, "notice")
 }

@@ -386,6 +386,17 @@ func (r *Router) NoteScopeRefusal(ctx context.Context, ref model.Ref, refusal mo
 	return err
 }
 
+// Retry has the shard's leader schedule a retry. It is safe to repeat, because at worst the provider
+// refuses the credential once more.
+func (r *Router) Retry(ctx context.Context, ref model.Ref) (model.Account, error) {
+	return change(ctx, r, &request[model.Account]{
+		shard: r.cfg.ShardOf(ref), idempotent: true,
+		do: func(ctx context.Context, node string) (model.Account, error) {
+			return r.at(node).Retry(ctx, ref)
+		},
+	})
+}
+
 // CheckCredential has the shard's leader test the account's key or password. It is safe to repeat, because
 // a check changes nothing at the provider.
 func (r *Router) CheckCredential(ctx context.Context, ref model.Ref) (model.Account, error) {

@@ -61,6 +61,10 @@ var kinds = map[reflect.Type]kind{
 		func(ctx context.Context, o Owned, ref model.Ref, _ *rpcpb.Ref) (*rpcpb.Response, error) {
 			return accountAnswer(o.CheckCredential(ctx, ref))
 		}).thatWaits(),
+	reflect.TypeFor[*rpcpb.Request_Retry](): account(owned, (*rpcpb.Request).GetRetry,
+		func(ctx context.Context, o Owned, ref model.Ref, _ *rpcpb.Ref) (*rpcpb.Response, error) {
+			return accountAnswer(o.Retry(ctx, ref))
+		}),
 	reflect.TypeFor[*rpcpb.Request_Handover](): account(owned, (*rpcpb.Request).GetHandover,
 		func(ctx context.Context, o Owned, ref model.Ref, m *rpcpb.HandoverRequest) (*rpcpb.Response, error) {
 			return accountAnswer(o.RecordHandover(ctx, ref, model.HandoverStep{
@@ -342,6 +346,11 @@ func (n otherNode) NoteLinkFailure(ctx context.Context, ref model.Ref, end model
 func (n otherNode) NoteScopeRefusal(ctx context.Context, ref model.Ref, r model.ScopeRefusal) error {
 	return n.note(ctx, &rpcpb.Request{Kind: &rpcpb.Request_ScopeRefusal{ScopeRefusal: &rpcpb.ScopeRefusalRequest{
 		Ref: toRef(ref), Generation: r.Generation, Scopes: r.Scopes}}})
+}
+
+// Retry implements model.AccountOperations.
+func (n otherNode) Retry(ctx context.Context, ref model.Ref) (model.Account, error) {
+	return ask(ctx, n, &rpcpb.Request{Kind: &rpcpb.Request_Retry{Retry: toRef(ref)}}, (*rpcpb.Response).GetAccount, fromAccount)
 }
 
 // CheckCredential implements model.AccountOperations.

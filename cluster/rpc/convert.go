@@ -83,7 +83,7 @@ func toAccount(a model.Account) *rpcpb.Account {
 		Failures: int64(a.Failures), Refusals: int64(a.Refusals), Variables: a.Variables, Facts: a.Facts, RequestedScopes: a.RequestedScopes, NeededScopes: a.NeededScopes, Restored: string(a.Restored), Replica: a.Replica,
 		Observed: a.Observed, AdoptedAt: toTime(a.AdoptedAt), Logins: each(a.Logins, toTime), CredentialExpiresAt: toTime(a.CredentialExpiresAt),
 		HandedBackAt: toTime(a.HandedBackAt), HandoverState: string(a.Handover.State), HandoverSince: toTime(a.Handover.Since), HandoverDelivery: a.Handover.Delivery,
-		User: toUser(a.User, a.UserUnknown), Labels: a.Labels, CheckedAt: toTime(a.LastCheck.At), CheckResult: string(a.LastCheck.Result),
+		User: toUser(a.User, a.UserUnknown), Labels: a.Labels, CheckedAt: toTime(a.LastCheck.At), CheckResult: string(a.LastCheck.Result), RefusedSince: toTime(a.RefusedSince),
 	}
 }
 
@@ -96,6 +96,7 @@ func fromAccount(a *rpcpb.Account) model.Account {
 		Failures: int(a.GetFailures()), Refusals: int(a.GetRefusals()), Variables: a.GetVariables(), Facts: a.GetFacts(), RequestedScopes: a.GetRequestedScopes(), NeededScopes: a.GetNeededScopes(), Restored: model.Restored(a.GetRestored()), Replica: a.GetReplica(),
 		Observed: a.GetObserved(), AdoptedAt: fromTime(a.GetAdoptedAt()), Logins: each(a.GetLogins(), fromTime), CredentialExpiresAt: fromTime(a.GetCredentialExpiresAt()),
 		HandedBackAt: fromTime(a.GetHandedBackAt()),
+		RefusedSince: fromTime(a.GetRefusedSince()),
 		LastCheck:    model.Check{At: fromTime(a.GetCheckedAt()), Result: model.CheckResult(a.GetCheckResult())},
 		Handover:     model.Handover{State: model.HandoverState(a.GetHandoverState()), Since: fromTime(a.GetHandoverSince()), Delivery: a.GetHandoverDelivery()},
 		User:         a.GetUser(), Labels: a.GetLabels(), UserUnknown: a != nil && a.User == nil,
@@ -300,7 +301,7 @@ func toEvents(events []model.Event) []*rpcpb.Event {
 }
 
 func toEvent(e *model.Event) *rpcpb.Event {
-	out := &rpcpb.Event{Id: e.ID, Type: string(e.Type), At: toTime(e.At), Reason: e.Reason, Generation: e.Generation, Integration: e.Integration, DisplayName: e.DisplayName, ProviderMessage: e.ProviderMessage}
+	out := &rpcpb.Event{Id: e.ID, Type: string(e.Type), At: toTime(e.At), Reason: e.Reason, Generation: e.Generation, Integration: e.Integration, DisplayName: e.DisplayName, ProviderMessage: e.ProviderMessage, Incident: e.Incident}
 	out.User, out.Labels = toUser(e.User, e.UserUnknown), e.Labels.Map()
 	if e.Ref != (model.Ref{}) {
 		out.Ref = toRef(e.Ref)
@@ -319,7 +320,7 @@ func fromEvents(events []*rpcpb.Event) []model.Event {
 func fromEvent(e *rpcpb.Event) model.Event {
 	return model.Event{
 		ID: e.GetId(), Type: model.EventType(e.GetType()), Ref: fromRef(e.GetRef()), At: fromTime(e.GetAt()), Reason: e.GetReason(),
-		Generation: e.GetGeneration(), Integration: e.GetIntegration(), DisplayName: e.GetDisplayName(), ProviderMessage: e.GetProviderMessage(),
+		Generation: e.GetGeneration(), Integration: e.GetIntegration(), DisplayName: e.GetDisplayName(), ProviderMessage: e.GetProviderMessage(), Incident: e.GetIncident(),
 		User: e.GetUser(), Labels: model.LabelSetOf(e.GetLabels()), UserUnknown: e != nil && e.User == nil,
 	}
 }

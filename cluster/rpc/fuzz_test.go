@@ -93,6 +93,10 @@ func (nobody) NoteScopeRefusal(context.Context, model.Ref, model.ScopeRefusal) e
 func (nobody) CheckCredential(context.Context, model.Ref) (model.Account, error) {
 	return model.Account{}, nil
 }
+
+func (nobody) Retry(context.Context, model.Ref) (model.Account, error) {
+	return model.Account{}, nil
+}
 func (nobody) NoteRevoked(context.Context, model.Ref, model.RevocationNotice) (model.NoticeResult, error) {
 	return "", nil
 }

@@ -130,7 +130,7 @@ func sample() model.Account {
 		Ref: crm, DisplayName: "Acme Corp", Labels: map[string]string{"plan": "pro"}, Kind: model.KindOAuth2, Integration: "github", Provider: "gh", State: model.StateNeedsReauth, Reason: "invalid_grant",
 		Scopes: []string{"a", "b"}, Generation: 7, TokenType: "Bearer", Username: "u",
 		ExpiresAt: noon, RefreshExpiresAt: noon.Add(time.Hour), ExpiryAssumed: true, NextRefreshAt: noon.Add(1), LastRefreshAt: noon.Add(2),
-		CreatedAt: noon.Add(3), UpdatedAt: noon.Add(4), Failures: 3, Refusals: 2, LastCheck: model.Check{At: noon.Add(5), Result: model.CheckRefused},
+		CreatedAt: noon.Add(3), UpdatedAt: noon.Add(4), Failures: 3, Refusals: 2, RefusedSince: noon.Add(6), LastCheck: model.Check{At: noon.Add(5), Result: model.CheckRefused},
 		Variables: map[string]string{"shop": "acme"}, Facts: map[string]string{"realm_id": "7"}, RequestedScopes: []string{"a", "b", "c"},
 	}
 }
@@ -225,6 +225,13 @@ func (w *world) HandBack(_ context.Context, ref model.Ref) (model.Account, error
 }
 
 func (w *world) CheckCredential(_ context.Context, ref model.Ref) (model.Account, error) {
+	if err := w.asked(ref); err != nil {
+		return model.Account{}, err
+	}
+	return w.find(ref)
+}
+
+func (w *world) Retry(_ context.Context, ref model.Ref) (model.Account, error) {
 	if err := w.asked(ref); err != nil {
 		return model.Account{}, err
 	}
@@ -331,7 +338,7 @@ func (t topic) Answer(_ context.Context, group uint16, question []byte) ([]byte,
 }
 
 func (w *world) Outbox(_ context.Context, group uint16, after model.EventPos, limit int, wait time.Duration) (rpc.OutboxPage, error) {
-	e := model.Event{ID: "e2", Type: model.EventAuthError, Ref: model.Ref{Tenant: "acme", ID: "crm"}, At: noon, Reason: "r", Generation: 7, Integration: "github", DisplayName: "Acme Corp"}
+	e := model.Event{ID: "e2", Type: model.EventAuthError, Ref: model.Ref{Tenant: "acme", ID: "crm"}, At: noon, Reason: "r", Generation: 7, Incident: "i1", Integration: "github", DisplayName: "Acme Corp"}
 	return rpc.OutboxPage{First: 2, Last: 9, Events: []model.StoredEvent{{Pos: 9, Revision: 77, Event: e}}}, w.asked(group, after, limit, wait)
 }
 

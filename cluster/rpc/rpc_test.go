@@ -56,7 +56,7 @@ func calls() []call {
 	fate := model.FateQuery{Ref: crm, Attempt: "at", Boot: "boot", Generation: 6}
 	told := []model.Event{
 		{ID: "e1", Type: model.EventMisconfigured, At: noon, Reason: "invalid_client", Integration: "github"},
-		{ID: "e2", Type: model.EventAuthError, Ref: crm, At: noon, Reason: "r", Generation: 7, Integration: "github", DisplayName: "Acme Corp"},
+		{ID: "e2", Type: model.EventAuthError, Ref: crm, At: noon, Reason: "r", Generation: 7, Incident: "i1", Integration: "github", DisplayName: "Acme Corp"},
 	}
 	all := []call{
 		{"token", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").Token(ctx, crm, time.Minute) }, []any{crm, time.Minute}, tok},
@@ -97,6 +97,7 @@ func calls() []call {
 		{"hand back", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").HandBack(ctx, crm) }, []any{crm}, sample()},
 		{"handover", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").RecordHandover(ctx, crm, step) }, []any{crm, step}, sample()},
 		{"check of a credential", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").CheckCredential(ctx, crm) }, []any{crm}, sample()},
+		{"retry", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").Retry(ctx, crm) }, []any{crm}, sample()},
 		{"notice", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").NoteRevoked(ctx, crm, notice) }, []any{crm, notice}, model.NoticeNewer},
 		{"disconnect after a leak", func(ctx context.Context, p *rpc.Peers) (any, error) {
 			return p.At("n2").DisconnectLeaked(ctx, crm, time.Unix(1000, 0))

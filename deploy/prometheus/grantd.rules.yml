@@ -193,6 +193,14 @@ groups:
           summary: 'Some accounts of {{ $labels.integration }} may have nothing that refreshes them, because their hand-back was not finished'
           runbook: docs/monitoring.md#unfinished-hand-backs
 
+      - alert: GrantdIncidentOpen
+        expr: max by (integration) (max_over_time(grantd_findings{check="incident"}[5m])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The provider of {{ $labels.integration }} has refused grants, possibly by mistake'
+          runbook: docs/monitoring.md#an-incident-is-open
+
       - alert: GrantdIntegrationPaused
         expr: max by (integration) (max_over_time(grantd_findings{check="paused"}[5m])) > 0
         for: 10m

@@ -112,12 +112,14 @@ tests:
       # Another node takes over the export, and needs a scrape to begin.
       - {series: 'grantd_findings{instance="a",check="paused",integration="xero"}', values: '1x44 stale'}
       - {series: 'grantd_findings{instance="b",check="paused",integration="xero"}', values: '_x47 1x13'}
+      - {series: 'grantd_findings{instance="a",check="incident",integration="xero"}', values: '1x60'}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 50m
         exp_samples:
           - {labels: '{alertname="GrantdIntegrationMisconfigured"}', value: 1}
           - {labels: '{alertname="GrantdRefreshesHeld"}', value: 1}
+          - {labels: '{alertname="GrantdIncidentOpen"}', value: 1}
           - {labels: '{alertname="GrantdProviderFails"}', value: 1}
           - {labels: '{alertname="GrantdQuorumLost"}', value: 1}
           - {labels: '{alertname="GrantdNodeAway"}', value: 2}

@@ -15,6 +15,7 @@ func commands() []command {
 		callCommand(),
 		runCommand(),
 		refreshCommand(),
+		retryCommand(),
 		disconnectCommand(),
 		revokeCommand(),
 		importCommand(),

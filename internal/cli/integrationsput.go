@@ -339,6 +339,7 @@ func showIntegration(in *input, asJSON bool, i wire.Integration) error {
 	if m := i.MCP; m != nil {
 		rows = append(rows, []string{"mcp server", m.URL}, []string{"mcp resource", m.Resource}, []string{"authorization server", m.AuthorizationServer}, []string{"client", m.Client})
 	}
+	rows = append(rows, incidentRows(i.Incident)...)
 	if i.Description != "" {
 		rows = append(rows, []string{"description", i.Description})
 	}
@@ -352,4 +353,26 @@ func showIntegration(in *input, asJSON bool, i wire.Integration) error {
 		rows = append(rows, []string{name, string(i.Settings[name])})
 	}
 	return show(in.Stdout, asJSON, i, rows...)
+}
+
+// incidentRows describes an integration's latest incident. i may be nil.
+func incidentRows(i *wire.Incident) [][]string {
+	if i == nil {
+		return nil
+	}
+	state := "open since " + when(i.Since)
+	if !i.Open {
+		state = "from " + when(i.Since) + ", closed " + when(i.ClosedAt)
+	}
+	rows := [][]string{{"incident", i.ID + ", " + state}}
+	if said := cmp.Or(i.ProviderMessage, i.Reason); said != "" {
+		rows = append(rows, []string{"provider said", said})
+	}
+	if !i.EditedAt.IsZero() {
+		rows = append(rows, []string{"edited before", words(i.EditedFields) + " at " + when(i.EditedAt)})
+	}
+	if !i.RecoveredAt.IsZero() {
+		rows = append(rows, []string{"last recovery", when(i.RecoveredAt)})
+	}
+	return rows
 }

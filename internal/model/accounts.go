@@ -21,6 +21,10 @@ type AccountOperations interface {
 	// CheckCredential tests a key or a password at the provider's API, and returns the account with the result
 	// in LastCheck. A very recent check is not repeated. ErrInvalid: the credential cannot be tested.
 	CheckCredential(ctx context.Context, ref Ref) (Account, error)
+	// Retry schedules one more request with the stored credential of an account in needs_reauth, and does not
+	// wait for it. It changes nothing if the account is active or awaits a retry. The error is ErrNeedsReauth
+	// if the credential must not be presented again.
+	Retry(ctx context.Context, ref Ref) (Account, error)
 	// Import makes an account, or brings new credentials to one that exists.
 	Import(ctx context.Context, in Import) (a Account, created bool, err error)
 	// ImportNewer is Import for accounts that may have newer credentials already, or may have been

@@ -194,6 +194,12 @@ func (f healthCluster) facts(ctx context.Context) (facts health.Facts, silent []
 		if in.Hold.On() {
 			facts.Held = append(facts.Held, health.Held{Integration: in.ID, Since: in.Hold.Since})
 		}
+		if i := in.Incident; i.Open() {
+			facts.Incidents = append(facts.Incidents, health.Incident{
+				Integration: in.ID, ID: i.ID, Since: i.Since, Recovered: i.RecoveredAt.After(i.RefusedAt),
+				Code: i.Code, Message: i.Message, Edited: i.Edit.Fields, EditedAt: i.Edit.At,
+			})
+		}
 		if end, closing := in.Entry.Ends, in.Entry.Closing; end.Date != "" || closing != (catalog.Closing{}) {
 			facts.Ending = append(facts.Ending, health.Ending{
 				Integration: in.ID, Date: end.Date, ReplacedBy: cmp.Or(end.ReplacedBy, closing.ReplacedBy), ClosedFrom: closing.From, Note: closing.Note,

@@ -65,6 +65,30 @@ func (in *Integration) MayRetry(a *model.Account) bool {
 	return a.Refused() && (a.Kind.HasReusableCredential() || !in.ReuseEndsOtherGrants())
 }
 
+// RetryObstacle says why an operator cannot have an account in needs_reauth tried again, or returns "".
+// It does not look at secrets, so it also judges records from other nodes.
+func (in *Integration) RetryObstacle(a *model.Account) string {
+	switch {
+	case a.Observed:
+		return "another system refreshes the account"
+	case !a.Kind.Refreshes():
+		return "grantd does not refresh this type of credential"
+	case a.Kind == model.KindValuesExchange && (!a.MayRecover() || in.Entry.SendsPassword()):
+		return "the provider may count failed logins"
+	case a.MayRecover():
+		return ""
+	case a.Reason == model.ReasonNoRefreshToken:
+		return "there is no refresh token"
+	case a.Reason == model.ReasonRevokedAtProvider:
+		return "the provider has reported that the grant is revoked"
+	case !a.LooksRefused():
+		return "the refresh token may have been used already"
+	case !a.Kind.HasReusableCredential() && in.ReuseEndsOtherGrants():
+		return "at this provider, a used refresh token ends the person's other grants"
+	}
+	return ""
+}
+
 // ChangeIncident replaces the incident of an integration by the one that change returns, and reports whether
 // that differs. change may be called several times. A recovery also lifts a hold, because no refused token
 // of a stale copy works again. The error is model.ErrNotFound if there is no such integration.

@@ -1162,6 +1162,7 @@ type EventRecord struct {
 	ProviderMessage string                 `protobuf:"bytes,10,opt,name=provider_message,json=providerMessage,proto3" json:"provider_message,omitempty"`
 	User            *string                `protobuf:"bytes,11,opt,name=user,proto3,oneof" json:"user,omitempty"` // empty: the account is shared; absent: the writer did not know users
 	Labels          map[string]string      `protobuf:"bytes,12,rep,name=labels,proto3" json:"labels,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Incident        string                 `protobuf:"bytes,13,opt,name=incident,proto3" json:"incident,omitempty"`
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -1278,6 +1279,13 @@ func (x *EventRecord) GetLabels() map[string]string {
 		return x.Labels
 	}
 	return nil
+}
+
+func (x *EventRecord) GetIncident() string {
+	if x != nil {
+		return x.Incident
+	}
+	return ""
 }
 
 // DeliveryLedger is delivery.Ledger.
@@ -1780,7 +1788,7 @@ const file_storage_proto_rawDesc = "" +
 	"generation\x12\x18\n" +
 	"\aattempt\x18\x06 \x01(\tR\aattempt\x12\x12\n" +
 	"\x04node\x18\a \x01(\tR\x04node\x12\x16\n" +
-	"\x06others\x18\b \x01(\bR\x06others\"\xd8\x03\n" +
+	"\x06others\x18\b \x01(\bR\x06others\"\xf4\x03\n" +
 	"\vEventRecord\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x16\n" +
@@ -1796,7 +1804,8 @@ const file_storage_proto_rawDesc = "" +
 	"\x10provider_message\x18\n" +
 	" \x01(\tR\x0fproviderMessage\x12\x17\n" +
 	"\x04user\x18\v \x01(\tH\x00R\x04user\x88\x01\x01\x12B\n" +
-	"\x06labels\x18\f \x03(\v2*.grantd.storage.v1.EventRecord.LabelsEntryR\x06labels\x1a9\n" +
+	"\x06labels\x18\f \x03(\v2*.grantd.storage.v1.EventRecord.LabelsEntryR\x06labels\x12\x1a\n" +
+	"\bincident\x18\r \x01(\tR\bincident\x1a9\n" +
 	"\vLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\a\n" +

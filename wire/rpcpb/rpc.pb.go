@@ -268,6 +268,7 @@ type Request struct {
 	//	*Request_Check
 	//	*Request_Handover
 	//	*Request_CheckCredential
+	//	*Request_Retry
 	//	*Request_ReadLeases
 	Kind          isRequest_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
@@ -796,6 +797,15 @@ func (x *Request) GetCheckCredential() *Ref {
 	return nil
 }
 
+func (x *Request) GetRetry() *Ref {
+	if x != nil {
+		if x, ok := x.Kind.(*Request_Retry); ok {
+			return x.Retry
+		}
+	}
+	return nil
+}
+
 func (x *Request) GetReadLeases() *ReadLeasesRequest {
 	if x != nil {
 		if x, ok := x.Kind.(*Request_ReadLeases); ok {
@@ -1020,6 +1030,10 @@ type Request_CheckCredential struct {
 	CheckCredential *Ref `protobuf:"bytes,160,opt,name=check_credential,json=checkCredential,proto3,oneof"`
 }
 
+type Request_Retry struct {
+	Retry *Ref `protobuf:"bytes,170,opt,name=retry,proto3,oneof"`
+}
+
 type Request_ReadLeases struct {
 	ReadLeases *ReadLeasesRequest `protobuf:"bytes,150,opt,name=read_leases,json=readLeases,proto3,oneof"`
 }
@@ -1123,6 +1137,8 @@ func (*Request_Check) isRequest_Kind() {}
 func (*Request_Handover) isRequest_Kind() {}
 
 func (*Request_CheckCredential) isRequest_Kind() {}
+
+func (*Request_Retry) isRequest_Kind() {}
 
 func (*Request_ReadLeases) isRequest_Kind() {}
 
@@ -2885,6 +2901,7 @@ type Account struct {
 	// The latest test of a key or a password.
 	CheckedAt     *timestamppb.Timestamp `protobuf:"bytes,40,opt,name=checked_at,json=checkedAt,proto3" json:"checked_at,omitempty"`
 	CheckResult   string                 `protobuf:"bytes,41,opt,name=check_result,json=checkResult,proto3" json:"check_result,omitempty"`
+	RefusedSince  *timestamppb.Timestamp `protobuf:"bytes,45,opt,name=refused_since,json=refusedSince,proto3" json:"refused_since,omitempty"` // when the provider refused the credential
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3183,6 +3200,13 @@ func (x *Account) GetCheckResult() string {
 		return x.CheckResult
 	}
 	return ""
+}
+
+func (x *Account) GetRefusedSince() *timestamppb.Timestamp {
+	if x != nil {
+		return x.RefusedSince
+	}
+	return nil
 }
 
 type HistoryRequest struct {
@@ -4938,6 +4962,7 @@ type Event struct {
 	ProviderMessage string                 `protobuf:"bytes,9,opt,name=provider_message,json=providerMessage,proto3" json:"provider_message,omitempty"` // why the provider refused, in its own words
 	User            *string                `protobuf:"bytes,10,opt,name=user,proto3,oneof" json:"user,omitempty"`                                       // as in Account
 	Labels          map[string]string      `protobuf:"bytes,11,rep,name=labels,proto3" json:"labels,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Incident        string                 `protobuf:"bytes,12,opt,name=incident,proto3" json:"incident,omitempty"` // in which the account was refused or has come back
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -5047,6 +5072,13 @@ func (x *Event) GetLabels() map[string]string {
 		return x.Labels
 	}
 	return nil
+}
+
+func (x *Event) GetIncident() string {
+	if x != nil {
+		return x.Incident
+	}
+	return ""
 }
 
 // OutboxRequest reads the outbox of a group that has a replica on the node. If there is
@@ -6621,7 +6653,7 @@ var File_rpc_proto protoreflect.FileDescriptor
 
 const file_rpc_proto_rawDesc = "" +
 	"\n" +
-	"\trpc.proto\x12\rgrantd.rpc.v1\x1a\x1fgoogle/protobuf/timestamp.proto\"\xe5\x18\n" +
+	"\trpc.proto\x12\rgrantd.rpc.v1\x1a\x1fgoogle/protobuf/timestamp.proto\"\x92\x19\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x1d\n" +
 	"\n" +
@@ -6687,7 +6719,8 @@ const file_rpc_proto_rawDesc = "" +
 	"\x06export\x18n \x01(\v2\x1c.grantd.rpc.v1.ExportRequestH\x00R\x06export\x124\n" +
 	"\x05check\x18\x82\x01 \x01(\v2\x1b.grantd.rpc.v1.CheckRequestH\x00R\x05check\x12=\n" +
 	"\bhandover\x18\x90\x01 \x01(\v2\x1e.grantd.rpc.v1.HandoverRequestH\x00R\bhandover\x12@\n" +
-	"\x10check_credential\x18\xa0\x01 \x01(\v2\x12.grantd.rpc.v1.RefH\x00R\x0fcheckCredential\x12D\n" +
+	"\x10check_credential\x18\xa0\x01 \x01(\v2\x12.grantd.rpc.v1.RefH\x00R\x0fcheckCredential\x12+\n" +
+	"\x05retry\x18\xaa\x01 \x01(\v2\x12.grantd.rpc.v1.RefH\x00R\x05retry\x12D\n" +
 	"\vread_leases\x18\x96\x01 \x01(\v2 .grantd.rpc.v1.ReadLeasesRequestH\x00R\n" +
 	"readLeasesB\x06\n" +
 	"\x04kind\"\xa7\v\n" +
@@ -6842,7 +6875,7 @@ const file_rpc_proto_rawDesc = "" +
 	"\aaccount\x18\x01 \x01(\v2\x16.grantd.rpc.v1.AccountR\aaccount\x12\x18\n" +
 	"\acreated\x18\x02 \x01(\bR\acreated\x12\x16\n" +
 	"\x06result\x18\x03 \x01(\tR\x06result\x12\x12\n" +
-	"\x04kept\x18\x04 \x01(\tR\x04kept\"\xce\x0e\n" +
+	"\x04kept\x18\x04 \x01(\tR\x04kept\"\x8f\x0f\n" +
 	"\aAccount\x12$\n" +
 	"\x03ref\x18\x01 \x01(\v2\x12.grantd.rpc.v1.RefR\x03ref\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12 \n" +
@@ -6890,7 +6923,8 @@ const file_rpc_proto_rawDesc = "" +
 	"\x11handover_delivery\x18& \x01(\tR\x10handoverDelivery\x129\n" +
 	"\n" +
 	"checked_at\x18( \x01(\v2\x1a.google.protobuf.TimestampR\tcheckedAt\x12!\n" +
-	"\fcheck_result\x18) \x01(\tR\vcheckResult\x1a<\n" +
+	"\fcheck_result\x18) \x01(\tR\vcheckResult\x12?\n" +
+	"\rrefused_since\x18- \x01(\v2\x1a.google.protobuf.TimestampR\frefusedSince\x1a<\n" +
 	"\x0eVariablesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a8\n" +
@@ -7053,7 +7087,7 @@ const file_rpc_proto_rawDesc = "" +
 	"\x05value\x18\x03 \x01(\fR\x05value\"h\n" +
 	"\vTellRequest\x12+\n" +
 	"\x03put\x18\x01 \x01(\v2\x19.grantd.rpc.v1.PutRequestR\x03put\x12,\n" +
-	"\x06events\x18\x02 \x03(\v2\x14.grantd.rpc.v1.EventR\x06events\"\xbc\x03\n" +
+	"\x06events\x18\x02 \x03(\v2\x14.grantd.rpc.v1.EventR\x06events\"\xd8\x03\n" +
 	"\x05Event\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12$\n" +
@@ -7068,7 +7102,8 @@ const file_rpc_proto_rawDesc = "" +
 	"\x10provider_message\x18\t \x01(\tR\x0fproviderMessage\x12\x17\n" +
 	"\x04user\x18\n" +
 	" \x01(\tH\x00R\x04user\x88\x01\x01\x128\n" +
-	"\x06labels\x18\v \x03(\v2 .grantd.rpc.v1.Event.LabelsEntryR\x06labels\x1a9\n" +
+	"\x06labels\x18\v \x03(\v2 .grantd.rpc.v1.Event.LabelsEntryR\x06labels\x12\x1a\n" +
+	"\bincident\x18\f \x01(\tR\bincident\x1a9\n" +
 	"\vLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\a\n" +
@@ -7348,111 +7383,113 @@ var file_rpc_proto_depIdxs = []int32{
 	74,  // 47: grantd.rpc.v1.Request.check:type_name -> grantd.rpc.v1.CheckRequest
 	34,  // 48: grantd.rpc.v1.Request.handover:type_name -> grantd.rpc.v1.HandoverRequest
 	12,  // 49: grantd.rpc.v1.Request.check_credential:type_name -> grantd.rpc.v1.Ref
-	76,  // 50: grantd.rpc.v1.Request.read_leases:type_name -> grantd.rpc.v1.ReadLeasesRequest
-	5,   // 51: grantd.rpc.v1.Response.hello:type_name -> grantd.rpc.v1.ServerHello
-	9,   // 52: grantd.rpc.v1.Response.go_away:type_name -> grantd.rpc.v1.GoAway
-	8,   // 53: grantd.rpc.v1.Response.pong:type_name -> grantd.rpc.v1.Pong
-	10,  // 54: grantd.rpc.v1.Response.error:type_name -> grantd.rpc.v1.Error
-	14,  // 55: grantd.rpc.v1.Response.token:type_name -> grantd.rpc.v1.Token
-	20,  // 56: grantd.rpc.v1.Response.account:type_name -> grantd.rpc.v1.Account
-	19,  // 57: grantd.rpc.v1.Response.imported:type_name -> grantd.rpc.v1.Imported
-	22,  // 58: grantd.rpc.v1.Response.history:type_name -> grantd.rpc.v1.History
-	25,  // 59: grantd.rpc.v1.Response.page:type_name -> grantd.rpc.v1.Page
-	30,  // 60: grantd.rpc.v1.Response.fate:type_name -> grantd.rpc.v1.Fate
-	32,  // 61: grantd.rpc.v1.Response.taken:type_name -> grantd.rpc.v1.Taken
-	63,  // 62: grantd.rpc.v1.Response.written:type_name -> grantd.rpc.v1.Written
-	65,  // 63: grantd.rpc.v1.Response.joined:type_name -> grantd.rpc.v1.Joined
-	67,  // 64: grantd.rpc.v1.Response.promised:type_name -> grantd.rpc.v1.Promised
-	69,  // 65: grantd.rpc.v1.Response.status:type_name -> grantd.rpc.v1.Status
-	50,  // 66: grantd.rpc.v1.Response.outbox:type_name -> grantd.rpc.v1.Outbox
-	45,  // 67: grantd.rpc.v1.Response.noted:type_name -> grantd.rpc.v1.Noted
-	39,  // 68: grantd.rpc.v1.Response.holders:type_name -> grantd.rpc.v1.Holders
-	41,  // 69: grantd.rpc.v1.Response.users:type_name -> grantd.rpc.v1.Users
-	53,  // 70: grantd.rpc.v1.Response.deliveries:type_name -> grantd.rpc.v1.Deliveries
-	55,  // 71: grantd.rpc.v1.Response.sealed:type_name -> grantd.rpc.v1.Sealed
-	57,  // 72: grantd.rpc.v1.Response.audit:type_name -> grantd.rpc.v1.Audit
-	59,  // 73: grantd.rpc.v1.Response.health:type_name -> grantd.rpc.v1.Health
-	61,  // 74: grantd.rpc.v1.Response.exported:type_name -> grantd.rpc.v1.Exported
-	75,  // 75: grantd.rpc.v1.Response.checked:type_name -> grantd.rpc.v1.Checked
-	28,  // 76: grantd.rpc.v1.Response.noticed:type_name -> grantd.rpc.v1.Noticed
-	77,  // 77: grantd.rpc.v1.Response.read_leases:type_name -> grantd.rpc.v1.ReadLeases
-	79,  // 78: grantd.rpc.v1.Response.led_shards:type_name -> grantd.rpc.v1.LedShards
-	0,   // 79: grantd.rpc.v1.Error.code:type_name -> grantd.rpc.v1.Code
-	11,  // 80: grantd.rpc.v1.Error.unavailable:type_name -> grantd.rpc.v1.Unavailable
-	0,   // 81: grantd.rpc.v1.Error.exact:type_name -> grantd.rpc.v1.Code
-	12,  // 82: grantd.rpc.v1.TokenRequest.ref:type_name -> grantd.rpc.v1.Ref
-	91,  // 83: grantd.rpc.v1.Token.expires_at:type_name -> google.protobuf.Timestamp
-	15,  // 84: grantd.rpc.v1.Token.api_errors:type_name -> grantd.rpc.v1.APIErrors
-	12,  // 85: grantd.rpc.v1.RefreshRequest.ref:type_name -> grantd.rpc.v1.Ref
-	12,  // 86: grantd.rpc.v1.ImportRequest.ref:type_name -> grantd.rpc.v1.Ref
-	91,  // 87: grantd.rpc.v1.ImportRequest.expires_at:type_name -> google.protobuf.Timestamp
-	80,  // 88: grantd.rpc.v1.ImportRequest.variables:type_name -> grantd.rpc.v1.ImportRequest.VariablesEntry
-	81,  // 89: grantd.rpc.v1.ImportRequest.facts:type_name -> grantd.rpc.v1.ImportRequest.FactsEntry
-	91,  // 90: grantd.rpc.v1.ImportRequest.refresh_expires_at:type_name -> google.protobuf.Timestamp
-	82,  // 91: grantd.rpc.v1.ImportRequest.labels:type_name -> grantd.rpc.v1.ImportRequest.LabelsEntry
-	17,  // 92: grantd.rpc.v1.ImportNewerRequest.import:type_name -> grantd.rpc.v1.ImportRequest
-	20,  // 93: grantd.rpc.v1.Imported.account:type_name -> grantd.rpc.v1.Account
-	12,  // 94: grantd.rpc.v1.Account.ref:type_name -> grantd.rpc.v1.Ref
-	91,  // 95: grantd.rpc.v1.Account.expires_at:type_name -> google.protobuf.Timestamp
-	91,  // 96: grantd.rpc.v1.Account.refresh_expires_at:type_name -> google.protobuf.Timestamp
-	91,  // 97: grantd.rpc.v1.Account.next_refresh_at:type_name -> google.protobuf.Timestamp
-	91,  // 98: grantd.rpc.v1.Account.last_refresh_at:type_name -> google.protobuf.Timestamp
-	91,  // 99: grantd.rpc.v1.Account.created_at:type_name -> google.protobuf.Timestamp
-	91,  // 100: grantd.rpc.v1.Account.updated_at:type_name -> google.protobuf.Timestamp
-	83,  // 101: grantd.rpc.v1.Account.variables:type_name -> grantd.rpc.v1.Account.VariablesEntry
-	84,  // 102: grantd.rpc.v1.Account.facts:type_name -> grantd.rpc.v1.Account.FactsEntry
-	91,  // 103: grantd.rpc.v1.Account.adopted_at:type_name -> google.protobuf.Timestamp
-	91,  // 104: grantd.rpc.v1.Account.logins:type_name -> google.protobuf.Timestamp
-	91,  // 105: grantd.rpc.v1.Account.credential_expires_at:type_name -> google.protobuf.Timestamp
-	85,  // 106: grantd.rpc.v1.Account.labels:type_name -> grantd.rpc.v1.Account.LabelsEntry
-	91,  // 107: grantd.rpc.v1.Account.handed_back_at:type_name -> google.protobuf.Timestamp
-	91,  // 108: grantd.rpc.v1.Account.handover_since:type_name -> google.protobuf.Timestamp
-	91,  // 109: grantd.rpc.v1.Account.checked_at:type_name -> google.protobuf.Timestamp
-	12,  // 110: grantd.rpc.v1.HistoryRequest.ref:type_name -> grantd.rpc.v1.Ref
-	23,  // 111: grantd.rpc.v1.History.lines:type_name -> grantd.rpc.v1.Line
-	91,  // 112: grantd.rpc.v1.Line.at:type_name -> google.protobuf.Timestamp
-	12,  // 113: grantd.rpc.v1.ListRequest.after:type_name -> grantd.rpc.v1.Ref
-	86,  // 114: grantd.rpc.v1.ListRequest.facts:type_name -> grantd.rpc.v1.ListRequest.FactsEntry
-	87,  // 115: grantd.rpc.v1.ListRequest.variables:type_name -> grantd.rpc.v1.ListRequest.VariablesEntry
-	88,  // 116: grantd.rpc.v1.ListRequest.labels:type_name -> grantd.rpc.v1.ListRequest.LabelsEntry
-	20,  // 117: grantd.rpc.v1.Page.accounts:type_name -> grantd.rpc.v1.Account
-	12,  // 118: grantd.rpc.v1.Page.next:type_name -> grantd.rpc.v1.Ref
-	24,  // 119: grantd.rpc.v1.ShardPageRequest.list:type_name -> grantd.rpc.v1.ListRequest
-	12,  // 120: grantd.rpc.v1.NoticeRequest.ref:type_name -> grantd.rpc.v1.Ref
-	91,  // 121: grantd.rpc.v1.NoticeRequest.occurred_at:type_name -> google.protobuf.Timestamp
-	12,  // 122: grantd.rpc.v1.FateRequest.ref:type_name -> grantd.rpc.v1.Ref
-	1,   // 123: grantd.rpc.v1.Fate.state:type_name -> grantd.rpc.v1.Fate.State
-	12,  // 124: grantd.rpc.v1.OfferRequest.ref:type_name -> grantd.rpc.v1.Ref
-	12,  // 125: grantd.rpc.v1.DisconnectRequest.ref:type_name -> grantd.rpc.v1.Ref
-	91,  // 126: grantd.rpc.v1.DisconnectRequest.unless_connected_since:type_name -> google.protobuf.Timestamp
-	12,  // 127: grantd.rpc.v1.HandoverRequest.ref:type_name -> grantd.rpc.v1.Ref
-	12,  // 128: grantd.rpc.v1.AdoptRequest.ref:type_name -> grantd.rpc.v1.Ref
-	12,  // 129: grantd.rpc.v1.RenameRequest.ref:type_name -> grantd.rpc.v1.Ref
-	12,  // 130: grantd.rpc.v1.EditRequest.ref:type_name -> grantd.rpc.v1.Ref
-	89,  // 131: grantd.rpc.v1.EditRequest.labels:type_name -> grantd.rpc.v1.EditRequest.LabelsEntry
-	12,  // 132: grantd.rpc.v1.HoldersRequest.but:type_name -> grantd.rpc.v1.Ref
-	12,  // 133: grantd.rpc.v1.HandoutRequest.ref:type_name -> grantd.rpc.v1.Ref
-	12,  // 134: grantd.rpc.v1.LinkEndRequest.ref:type_name -> grantd.rpc.v1.Ref
-	12,  // 135: grantd.rpc.v1.ScopeRefusalRequest.ref:type_name -> grantd.rpc.v1.Ref
-	46,  // 136: grantd.rpc.v1.TellRequest.put:type_name -> grantd.rpc.v1.PutRequest
-	48,  // 137: grantd.rpc.v1.TellRequest.events:type_name -> grantd.rpc.v1.Event
-	12,  // 138: grantd.rpc.v1.Event.ref:type_name -> grantd.rpc.v1.Ref
-	91,  // 139: grantd.rpc.v1.Event.at:type_name -> google.protobuf.Timestamp
-	90,  // 140: grantd.rpc.v1.Event.labels:type_name -> grantd.rpc.v1.Event.LabelsEntry
-	51,  // 141: grantd.rpc.v1.Outbox.events:type_name -> grantd.rpc.v1.StoredEvent
-	48,  // 142: grantd.rpc.v1.StoredEvent.event:type_name -> grantd.rpc.v1.Event
-	70,  // 143: grantd.rpc.v1.Status.groups:type_name -> grantd.rpc.v1.GroupStatus
-	71,  // 144: grantd.rpc.v1.GroupStatus.end:type_name -> grantd.rpc.v1.LogEnd
-	10,  // 145: grantd.rpc.v1.SnapshotPart.error:type_name -> grantd.rpc.v1.Error
-	2,   // 146: grantd.rpc.v1.Actors.Exchange:input_type -> grantd.rpc.v1.Request
-	72,  // 147: grantd.rpc.v1.Actors.Snapshot:input_type -> grantd.rpc.v1.SnapshotRequest
-	3,   // 148: grantd.rpc.v1.Actors.Exchange:output_type -> grantd.rpc.v1.Response
-	73,  // 149: grantd.rpc.v1.Actors.Snapshot:output_type -> grantd.rpc.v1.SnapshotPart
-	148, // [148:150] is the sub-list for method output_type
-	146, // [146:148] is the sub-list for method input_type
-	146, // [146:146] is the sub-list for extension type_name
-	146, // [146:146] is the sub-list for extension extendee
-	0,   // [0:146] is the sub-list for field type_name
+	12,  // 50: grantd.rpc.v1.Request.retry:type_name -> grantd.rpc.v1.Ref
+	76,  // 51: grantd.rpc.v1.Request.read_leases:type_name -> grantd.rpc.v1.ReadLeasesRequest
+	5,   // 52: grantd.rpc.v1.Response.hello:type_name -> grantd.rpc.v1.ServerHello
+	9,   // 53: grantd.rpc.v1.Response.go_away:type_name -> grantd.rpc.v1.GoAway
+	8,   // 54: grantd.rpc.v1.Response.pong:type_name -> grantd.rpc.v1.Pong
+	10,  // 55: grantd.rpc.v1.Response.error:type_name -> grantd.rpc.v1.Error
+	14,  // 56: grantd.rpc.v1.Response.token:type_name -> grantd.rpc.v1.Token
+	20,  // 57: grantd.rpc.v1.Response.account:type_name -> grantd.rpc.v1.Account
+	19,  // 58: grantd.rpc.v1.Response.imported:type_name -> grantd.rpc.v1.Imported
+	22,  // 59: grantd.rpc.v1.Response.history:type_name -> grantd.rpc.v1.History
+	25,  // 60: grantd.rpc.v1.Response.page:type_name -> grantd.rpc.v1.Page
+	30,  // 61: grantd.rpc.v1.Response.fate:type_name -> grantd.rpc.v1.Fate
+	32,  // 62: grantd.rpc.v1.Response.taken:type_name -> grantd.rpc.v1.Taken
+	63,  // 63: grantd.rpc.v1.Response.written:type_name -> grantd.rpc.v1.Written
+	65,  // 64: grantd.rpc.v1.Response.joined:type_name -> grantd.rpc.v1.Joined
+	67,  // 65: grantd.rpc.v1.Response.promised:type_name -> grantd.rpc.v1.Promised
+	69,  // 66: grantd.rpc.v1.Response.status:type_name -> grantd.rpc.v1.Status
+	50,  // 67: grantd.rpc.v1.Response.outbox:type_name -> grantd.rpc.v1.Outbox
+	45,  // 68: grantd.rpc.v1.Response.noted:type_name -> grantd.rpc.v1.Noted
+	39,  // 69: grantd.rpc.v1.Response.holders:type_name -> grantd.rpc.v1.Holders
+	41,  // 70: grantd.rpc.v1.Response.users:type_name -> grantd.rpc.v1.Users
+	53,  // 71: grantd.rpc.v1.Response.deliveries:type_name -> grantd.rpc.v1.Deliveries
+	55,  // 72: grantd.rpc.v1.Response.sealed:type_name -> grantd.rpc.v1.Sealed
+	57,  // 73: grantd.rpc.v1.Response.audit:type_name -> grantd.rpc.v1.Audit
+	59,  // 74: grantd.rpc.v1.Response.health:type_name -> grantd.rpc.v1.Health
+	61,  // 75: grantd.rpc.v1.Response.exported:type_name -> grantd.rpc.v1.Exported
+	75,  // 76: grantd.rpc.v1.Response.checked:type_name -> grantd.rpc.v1.Checked
+	28,  // 77: grantd.rpc.v1.Response.noticed:type_name -> grantd.rpc.v1.Noticed
+	77,  // 78: grantd.rpc.v1.Response.read_leases:type_name -> grantd.rpc.v1.ReadLeases
+	79,  // 79: grantd.rpc.v1.Response.led_shards:type_name -> grantd.rpc.v1.LedShards
+	0,   // 80: grantd.rpc.v1.Error.code:type_name -> grantd.rpc.v1.Code
+	11,  // 81: grantd.rpc.v1.Error.unavailable:type_name -> grantd.rpc.v1.Unavailable
+	0,   // 82: grantd.rpc.v1.Error.exact:type_name -> grantd.rpc.v1.Code
+	12,  // 83: grantd.rpc.v1.TokenRequest.ref:type_name -> grantd.rpc.v1.Ref
+	91,  // 84: grantd.rpc.v1.Token.expires_at:type_name -> google.protobuf.Timestamp
+	15,  // 85: grantd.rpc.v1.Token.api_errors:type_name -> grantd.rpc.v1.APIErrors
+	12,  // 86: grantd.rpc.v1.RefreshRequest.ref:type_name -> grantd.rpc.v1.Ref
+	12,  // 87: grantd.rpc.v1.ImportRequest.ref:type_name -> grantd.rpc.v1.Ref
+	91,  // 88: grantd.rpc.v1.ImportRequest.expires_at:type_name -> google.protobuf.Timestamp
+	80,  // 89: grantd.rpc.v1.ImportRequest.variables:type_name -> grantd.rpc.v1.ImportRequest.VariablesEntry
+	81,  // 90: grantd.rpc.v1.ImportRequest.facts:type_name -> grantd.rpc.v1.ImportRequest.FactsEntry
+	91,  // 91: grantd.rpc.v1.ImportRequest.refresh_expires_at:type_name -> google.protobuf.Timestamp
+	82,  // 92: grantd.rpc.v1.ImportRequest.labels:type_name -> grantd.rpc.v1.ImportRequest.LabelsEntry
+	17,  // 93: grantd.rpc.v1.ImportNewerRequest.import:type_name -> grantd.rpc.v1.ImportRequest
+	20,  // 94: grantd.rpc.v1.Imported.account:type_name -> grantd.rpc.v1.Account
+	12,  // 95: grantd.rpc.v1.Account.ref:type_name -> grantd.rpc.v1.Ref
+	91,  // 96: grantd.rpc.v1.Account.expires_at:type_name -> google.protobuf.Timestamp
+	91,  // 97: grantd.rpc.v1.Account.refresh_expires_at:type_name -> google.protobuf.Timestamp
+	91,  // 98: grantd.rpc.v1.Account.next_refresh_at:type_name -> google.protobuf.Timestamp
+	91,  // 99: grantd.rpc.v1.Account.last_refresh_at:type_name -> google.protobuf.Timestamp
+	91,  // 100: grantd.rpc.v1.Account.created_at:type_name -> google.protobuf.Timestamp
+	91,  // 101: grantd.rpc.v1.Account.updated_at:type_name -> google.protobuf.Timestamp
+	83,  // 102: grantd.rpc.v1.Account.variables:type_name -> grantd.rpc.v1.Account.VariablesEntry
+	84,  // 103: grantd.rpc.v1.Account.facts:type_name -> grantd.rpc.v1.Account.FactsEntry
+	91,  // 104: grantd.rpc.v1.Account.adopted_at:type_name -> google.protobuf.Timestamp
+	91,  // 105: grantd.rpc.v1.Account.logins:type_name -> google.protobuf.Timestamp
+	91,  // 106: grantd.rpc.v1.Account.credential_expires_at:type_name -> google.protobuf.Timestamp
+	85,  // 107: grantd.rpc.v1.Account.labels:type_name -> grantd.rpc.v1.Account.LabelsEntry
+	91,  // 108: grantd.rpc.v1.Account.handed_back_at:type_name -> google.protobuf.Timestamp
+	91,  // 109: grantd.rpc.v1.Account.handover_since:type_name -> google.protobuf.Timestamp
+	91,  // 110: grantd.rpc.v1.Account.checked_at:type_name -> google.protobuf.Timestamp
+	91,  // 111: grantd.rpc.v1.Account.refused_since:type_name -> google.protobuf.Timestamp
+	12,  // 112: grantd.rpc.v1.HistoryRequest.ref:type_name -> grantd.rpc.v1.Ref
+	23,  // 113: grantd.rpc.v1.History.lines:type_name -> grantd.rpc.v1.Line
+	91,  // 114: grantd.rpc.v1.Line.at:type_name -> google.protobuf.Timestamp
+	12,  // 115: grantd.rpc.v1.ListRequest.after:type_name -> grantd.rpc.v1.Ref
+	86,  // 116: grantd.rpc.v1.ListRequest.facts:type_name -> grantd.rpc.v1.ListRequest.FactsEntry
+	87,  // 117: grantd.rpc.v1.ListRequest.variables:type_name -> grantd.rpc.v1.ListRequest.VariablesEntry
+	88,  // 118: grantd.rpc.v1.ListRequest.labels:type_name -> grantd.rpc.v1.ListRequest.LabelsEntry
+	20,  // 119: grantd.rpc.v1.Page.accounts:type_name -> grantd.rpc.v1.Account
+	12,  // 120: grantd.rpc.v1.Page.next:type_name -> grantd.rpc.v1.Ref
+	24,  // 121: grantd.rpc.v1.ShardPageRequest.list:type_name -> grantd.rpc.v1.ListRequest
+	12,  // 122: grantd.rpc.v1.NoticeRequest.ref:type_name -> grantd.rpc.v1.Ref
+	91,  // 123: grantd.rpc.v1.NoticeRequest.occurred_at:type_name -> google.protobuf.Timestamp
+	12,  // 124: grantd.rpc.v1.FateRequest.ref:type_name -> grantd.rpc.v1.Ref
+	1,   // 125: grantd.rpc.v1.Fate.state:type_name -> grantd.rpc.v1.Fate.State
+	12,  // 126: grantd.rpc.v1.OfferRequest.ref:type_name -> grantd.rpc.v1.Ref
+	12,  // 127: grantd.rpc.v1.DisconnectRequest.ref:type_name -> grantd.rpc.v1.Ref
+	91,  // 128: grantd.rpc.v1.DisconnectRequest.unless_connected_since:type_name -> google.protobuf.Timestamp
+	12,  // 129: grantd.rpc.v1.HandoverRequest.ref:type_name -> grantd.rpc.v1.Ref
+	12,  // 130: grantd.rpc.v1.AdoptRequest.ref:type_name -> grantd.rpc.v1.Ref
+	12,  // 131: grantd.rpc.v1.RenameRequest.ref:type_name -> grantd.rpc.v1.Ref
+	12,  // 132: grantd.rpc.v1.EditRequest.ref:type_name -> grantd.rpc.v1.Ref
+	89,  // 133: grantd.rpc.v1.EditRequest.labels:type_name -> grantd.rpc.v1.EditRequest.LabelsEntry
+	12,  // 134: grantd.rpc.v1.HoldersRequest.but:type_name -> grantd.rpc.v1.Ref
+	12,  // 135: grantd.rpc.v1.HandoutRequest.ref:type_name -> grantd.rpc.v1.Ref
+	12,  // 136: grantd.rpc.v1.LinkEndRequest.ref:type_name -> grantd.rpc.v1.Ref
+	12,  // 137: grantd.rpc.v1.ScopeRefusalRequest.ref:type_name -> grantd.rpc.v1.Ref
+	46,  // 138: grantd.rpc.v1.TellRequest.put:type_name -> grantd.rpc.v1.PutRequest
+	48,  // 139: grantd.rpc.v1.TellRequest.events:type_name -> grantd.rpc.v1.Event
+	12,  // 140: grantd.rpc.v1.Event.ref:type_name -> grantd.rpc.v1.Ref
+	91,  // 141: grantd.rpc.v1.Event.at:type_name -> google.protobuf.Timestamp
+	90,  // 142: grantd.rpc.v1.Event.labels:type_name -> grantd.rpc.v1.Event.LabelsEntry
+	51,  // 143: grantd.rpc.v1.Outbox.events:type_name -> grantd.rpc.v1.StoredEvent
+	48,  // 144: grantd.rpc.v1.StoredEvent.event:type_name -> grantd.rpc.v1.Event
+	70,  // 145: grantd.rpc.v1.Status.groups:type_name -> grantd.rpc.v1.GroupStatus
+	71,  // 146: grantd.rpc.v1.GroupStatus.end:type_name -> grantd.rpc.v1.LogEnd
+	10,  // 147: grantd.rpc.v1.SnapshotPart.error:type_name -> grantd.rpc.v1.Error
+	2,   // 148: grantd.rpc.v1.Actors.Exchange:input_type -> grantd.rpc.v1.Request
+	72,  // 149: grantd.rpc.v1.Actors.Snapshot:input_type -> grantd.rpc.v1.SnapshotRequest
+	3,   // 150: grantd.rpc.v1.Actors.Exchange:output_type -> grantd.rpc.v1.Response
+	73,  // 151: grantd.rpc.v1.Actors.Snapshot:output_type -> grantd.rpc.v1.SnapshotPart
+	150, // [150:152] is the sub-list for method output_type
+	148, // [148:150] is the sub-list for method input_type
+	148, // [148:148] is the sub-list for extension type_name
+	148, // [148:148] is the sub-list for extension extendee
+	0,   // [0:148] is the sub-list for field type_name
 }
 
 func init() { file_rpc_proto_init() }
@@ -7511,6 +7548,7 @@ func file_rpc_proto_init() {
 		(*Request_Check)(nil),
 		(*Request_Handover)(nil),
 		(*Request_CheckCredential)(nil),
+		(*Request_Retry)(nil),
 		(*Request_ReadLeases)(nil),
 	}
 	file_rpc_proto_msgTypes[1].OneofWrappers = []any{

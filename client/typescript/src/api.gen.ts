@@ -77,6 +77,7 @@ export type Account = {
   /** When grantd will refresh the token. It is null if no refresh is planned. */
   next_refresh_at: (string | null)
   last_check?: Check
+  retry?: Retry
   /** When the last successful refresh happened. It is null before the first one. */
   last_refresh_at: (string | null)
   /** The number of refreshes that have failed in a row. */
@@ -149,6 +150,10 @@ export type AccountsQuery = {
   variable?: string
   /** With `true`, list only the accounts that have `credential_expires_at`, because their credential expires within 14 days. */
   expiring?: boolean
+  /** List only the accounts in `needs_reauth` that were refused at this time or later. A page can then be empty although more pages follow. */
+  refused_since?: string
+  /** Like `refused_since`, with the integration and the start of the incident that has this id. The answer is 400 unless the incident is the latest of its integration. */
+  incident?: string
   /** With `true`, list only the accounts that another system refreshes. */
   observed?: boolean
   /** The maximum number of entries on a page. */
@@ -929,6 +934,8 @@ export type EventData = {
   reason?: string
   /** The provider's own explanation of a refusal, as one line of plain text without secrets. It is meant for people, and programs should look at `reason`. */
   provider_message?: string
+  /** The id of the incident in which the account was refused or has come back, if there is one. */
+  incident?: string
   /** The account's generation after the event. */
   generation?: number
   /** For `stream:gap`, the number of events that were dropped. Only keys that see all accounts get this field. */
@@ -1003,6 +1010,8 @@ export type FindQuery = {
 export type Finding = {
   /** The kind of finding, such as `quorum`, `misconfigured` or `backup`. Later versions can add kinds. */
   check: string
+  /** The id of the incident that the finding is about. */
+  incident?: string
   /** What is wrong, in one line. */
   text: string
   /** What to do next. */
@@ -1017,7 +1026,7 @@ export type Finding = {
   since?: string
   /** What the provider, the webhook's receiver or the operator gave as the cause, such as `invalid_client`. */
   reason?: string
-  /** Tells the findings of one kind apart. For `webhooks` it is `disabled`, `failing`, `delayed` or `parked`. For `provider` it is `host` if only the accounts at one host are affected. */
+  /** Tells the findings of one kind apart. For `webhooks` it is `disabled`, `failing`, `delayed` or `parked`. For `provider` it is `host` if only the accounts at one host are affected. For `incident` it is `recovered` if a refused account works again. For `needs_reauth` it is `incident` while an incident is open. */
   condition?: string
 }
 
@@ -1090,7 +1099,7 @@ export type HistoryLine = {
   number: number
   /** When it happened. */
   at: (string | null)
-  /** created, imported, reactivated, reauthorised, refreshed, refresh_failed, needs_reauth, refresh_interrupted, refresh_salvaged, refresh_never_sent, refresh_retried, refresh_outcome_lost, refresh_discarded, disconnected, revoked, revocation_skipped, revocation_failed, grant_released, refresh_token_expiring, credential_expiring, token_handed_out, link_denied, link_failed, link_expired, lifetime_corrected, token_refused, insufficient_scope, restored, adopting, adopted, handed_back, delivered, identity_changed; later versions can add values. */
+  /** created, imported, reactivated, reauthorised, refreshed, refresh_failed, needs_reauth, refresh_interrupted, refresh_salvaged, refresh_never_sent, refresh_retried, retry_scheduled, refresh_outcome_lost, refresh_discarded, disconnected, revoked, revocation_skipped, revocation_failed, grant_released, refresh_token_expiring, credential_expiring, token_handed_out, link_denied, link_failed, link_expired, lifetime_corrected, token_refused, insufficient_scope, restored, adopting, adopted, handed_back, delivered, identity_changed; later versions can add values. */
   what: string
   /** A code that says why it happened, or why it failed. */
   reason: string
@@ -1119,6 +1128,28 @@ export type ImportResult = {
   /** Why the account kept its credential. `newer`: its credential is newer than the line's. `dead`: the provider has refused the line's credential. `disconnected`: the account was disconnected. `age_unknown`: the account works, and the line does not show which credential is newer. `refreshed_by_grantd`: the line is marked as observed, but grantd refreshes the account. `refresh_token_kept` goes with `updated` and `unchanged`: the line has no refresh token, and the account keeps its own. */
   reason?: ("newer" | "dead" | "disconnected" | "age_unknown" | "refreshed_by_grantd" | "refresh_token_kept")
   problem?: Problem
+}
+
+/** An integration's latest run of refusals that may be a mistake. Only keys of all tenants see `reason`, `provider_message` and the edit. */
+export type Incident = {
+  /** The id by which events name the incident. */
+  id: string
+  /** When the incident began. */
+  since: string
+  /** It is `true` while grantd tries the refused accounts again by itself. */
+  open: boolean
+  /** When the incident closed. */
+  closed_at?: string
+  /** When a refused account was last found to work. Others may still be refused. */
+  recovered_at?: string
+  /** The provider's error code in the first refusal. */
+  reason?: string
+  /** The provider's own explanation of that refusal. It is dropped when the incident closes. */
+  provider_message?: string
+  /** When the integration was edited before the incident, if it was. */
+  edited_at?: string
+  /** The names of the settings that this edit changed. */
+  edited_fields?: Array<string>
 }
 
 /** A value that a person enters to connect an account. */
@@ -1174,6 +1205,7 @@ export type Integration = CatalogueOverrides & {
   pause_reason?: string
   /** When grantd stopped the refreshes because the provider refused one refresh token after another. It is absent unless the refreshes are held. */
   held_at?: string
+  incident?: Incident
   /** When the integration was created. */
   created_at: (string | null)
   /** When the integration last changed. */
@@ -2161,6 +2193,14 @@ export type Replayed = {
   more: boolean
 }
 
+/** Says whether an account in `needs_reauth` can be tried again with its stored credential. Only the calls that get, list or retry accounts return it. */
+export type Retry = {
+  /** `pending` means that a retry is scheduled, and the provider has not judged it yet. An account with the reason `unrecognised_refusal` is never `pending`, because grantd keeps trying it anyway. */
+  state: ("possible" | "pending" | "impossible")
+  /** Tells people why a retry is impossible. */
+  detail?: string
+}
+
 /** How one scope is granted and used. */
 export type ReviewedScope = {
   name: string
@@ -2560,6 +2600,8 @@ export type WebhookData = {
   generation?: number
   /** The provider's own explanation of a refusal, as one line of plain text without secrets. It is meant for people, and programs should look at `reason`. */
   provider_message?: string
+  /** The id of the incident in which the account was refused or has come back, if there is one. */
+  incident?: string
   /** The account's state after the event, if the event's type determines it. */
   state?: ("active" | "needs_reauth" | "disconnected")
 }

@@ -25,6 +25,7 @@ type Facts struct {
 	Misconfigured []Misconfigured
 	Paused        []Paused
 	Held          []Held
+	Incidents     []Incident
 	Ending        []Ending
 	// ProviderNames has the name of each integration's provider.
 	ProviderNames map[string]string
@@ -69,13 +70,15 @@ type Finding struct {
 	// Reason is the cause in the words of the provider, the receiver or the operator, and Condition tells the
 	// findings of one check apart. With them, the dashboard words a finding in its own way.
 	Reason, Condition string
+	// Incident is the id of the incident that the finding is about, if it is about one.
+	Incident string
 }
 
 // checks has a function for each kind of trouble, the most urgent first. To add one, write its
 // function, with a new value for Finding.Check, a section in docs/monitoring.md, an alert on the
 // metric grantd_findings in deploy/prometheus, and a row in internal/web/dashboard/findings.go.
 var checks = []func(*Facts) []Finding{
-	checkQuiet, checkQuorum, checkNodes, checkHeld, checkDamage, checkVersions, checkMisconfigured, checkPaused, checkProviders, checkAdoptions, checkHandBacks, checkNeedsReauth, checkCredentials, checkDisks, checkCertificates, checkLate, checkWebhooks, checkKEK, checkBackup, checkRotation, checkEnding,
+	checkQuiet, checkQuorum, checkNodes, checkHeld, checkDamage, checkVersions, checkMisconfigured, checkPaused, checkProviders, checkAdoptions, checkHandBacks, checkIncidents, checkNeedsReauth, checkCredentials, checkDisks, checkCertificates, checkLate, checkWebhooks, checkKEK, checkBackup, checkRotation, checkEnding,
 }
 
 // Check returns what needs a person, the most urgent first.
@@ -181,7 +184,7 @@ func checkNeedsReauth(f *Facts) (all []Finding) {
 		if l.Reason == "invalid_grant" {
 			do += "; the provider may have ended the grants, or a copy of grantd's data or another program may have used their refresh tokens"
 		}
-		all = append(all, Finding{Check: "needs_reauth", Integration: name, Since: l.Since, Reason: l.Reason, Text: text, Do: do})
+		all = append(all, f.mindIncidents(Finding{Check: "needs_reauth", Integration: name, Since: l.Since, Reason: l.Reason, Text: text, Do: do}))
 	}
 	for _, name := range names(f.Memory.Levels) {
 		find(name, name+" ", " --integration "+name)

@@ -26,6 +26,11 @@ func (f Facts) Scoped(integration, webhook func(name string) bool) Facts {
 			scoped.Held = append(scoped.Held, in)
 		}
 	}
+	for _, in := range f.Incidents {
+		if integration(in.Integration) {
+			scoped.Incidents = append(scoped.Incidents, in)
+		}
+	}
 	for _, in := range f.Ending {
 		if integration(in.Integration) {
 			scoped.Ending = append(scoped.Ending, in)
@@ -96,16 +101,17 @@ func (o *Own) Check(f Facts) []Finding {
 			f.Reports[i].Providers[id] = p
 		}
 	}
-	all := slices.Concat(checkHeld(&f), checkMisconfigured(&f), checkProviders(&f))
+	f.Incidents = o.incidents(f.Incidents)
+	all := slices.Concat(checkHeld(&f), checkMisconfigured(&f), checkProviders(&f), checkIncidents(&f))
 	if dead := len(o.NeedsReauth); dead > 0 {
 		total := 0
 		for _, t := range o.Tallies {
 			total += t.Total()
 		}
-		all = append(all, Finding{
+		all = append(all, f.mindIncidents(Finding{
 			Check: "needs_reauth", Text: fmt.Sprintf("%d of %d accounts need reauth: %s", dead, total, list(o.NeedsReauth)),
 			Do: "grantd accounts list --state needs_reauth",
-		})
+		}))
 	}
 	if len(o.Ending) > 0 {
 		all = append(all, Finding{

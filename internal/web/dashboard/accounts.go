@@ -28,6 +28,7 @@ const (
 // accountsBody is the content of the page of accounts.
 type accountsBody struct {
 	Search, State, Integration, Reason, Tenant, User string // the filters
+	Incident, RefusedSince                           string // the filters for refused accounts
 
 	Findings     []wire.Finding // about these accounts
 	Accounts     []wire.Account
@@ -56,6 +57,7 @@ func (v *visit) filterOf() client.AccountFilter {
 	return client.AccountFilter{
 		Find: clean.Search(v.value("search")), State: state, Observed: observed, Expiring: expiring, Integration: v.value("integration"), Reason: v.value("reason"),
 		Tenant: v.value("tenant"), User: v.value("user"), Cursor: v.value("cursor"), Limit: accountsAtOnce,
+		Incident: v.value("incident"), RefusedSince: v.value("refused_since"),
 	}
 }
 
@@ -64,6 +66,7 @@ func (v *visit) accounts() error {
 	f := v.filterOf()
 	b := accountsBody{
 		Search: f.Find, State: v.value("state"), Integration: f.Integration, Reason: f.Reason, Tenant: f.Tenant, User: f.User,
+		Incident: f.Incident, RefusedSince: f.RefusedSince,
 		Query: template.URL(v.filters("").Encode()), Nonce: rand.Text(),
 		MayLink: v.can(wire.PermLinksCreate), MayWrite: v.can(wire.PermAccountsWrite),
 	}
@@ -78,7 +81,7 @@ func (v *visit) accounts() error {
 	if b.Total, err = v.countAccounts(f, len(b.Accounts), b.Next); err != nil {
 		return err
 	}
-	if f.State == wire.StateNeedsReauth && f.Tenant+f.User == "" {
+	if f.State == wire.StateNeedsReauth && f.Tenant+f.User+f.Incident+f.RefusedSince == "" {
 		st, err := v.health()
 		if err != nil {
 			return err
@@ -97,7 +100,7 @@ func (v *visit) accounts() error {
 }
 
 // accountFilters are the parameters of an address that select accounts.
-var accountFilters = []string{"search", "state", "integration", "reason", "tenant", "user"}
+var accountFilters = []string{"search", "state", "integration", "reason", "tenant", "user", "incident", "refused_since"}
 
 // filters returns the query of the page with another cursor.
 func (v *visit) filters(cursor string) url.Values {

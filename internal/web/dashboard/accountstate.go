@@ -59,6 +59,11 @@ func (a accountFacts) notActive() status {
 			s.Text += " It is one of many: " + found[0].Text + "."
 			s.Fix, s.FixName = findingPath(found[0]), "Show all of them"
 		}
+		if i := a.integration.Incident; a.Retry.Is(wire.RetryPending) {
+			s.Text += " A retry with the stored credential is scheduled."
+		} else if i != nil && i.Open && a.Retry.Is(wire.RetryPossible) {
+			s.Text += " The integration has an open incident, so the refusal may be a mistake."
+		}
 		return s
 	case wire.StateDisconnected:
 		return status{Title: "Disconnected", Text: "Its credentials are destroyed. A new link connects the account again."}

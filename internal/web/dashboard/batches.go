@@ -61,13 +61,15 @@ func (b shownBatch) Status() status {
 // batchBody is the content of a batch's page.
 type batchBody struct {
 	shownBatch
-	Succeeded, Skipped, Failed int
-	Rows                       []resultRow // the first results, with the failures first
-	Links                      string      // one line for each account
+	Succeeded, Skipped, Failed, Pending int
+	Rows                                []resultRow // the first results, with the failures first
+	Links                               string      // one line for each account
 }
 
 // Unlisted returns how many results are not among the rows.
-func (b batchBody) Unlisted() int { return b.Succeeded + b.Skipped + b.Failed - len(b.Rows) }
+func (b batchBody) Unlisted() int {
+	return b.Succeeded + b.Skipped + b.Failed + b.Pending - len(b.Rows)
+}
 
 // loadBatch returns the batch in the address, with its accounts.
 func (v *visit) loadBatch() (b batch.Batch, items []batch.Item, err error) {
@@ -140,8 +142,8 @@ func (v *visit) batch() error {
 		}
 	}
 	failed, skipped, succeeded := byOutcome[batch.Failed], byOutcome[batch.Skipped], byOutcome[batch.Succeeded]
-	rows := slices.Concat(failed, skipped, succeeded)
-	b := batchBody{shownBatch{found}, len(succeeded), len(skipped), len(failed), nil, links.String()}
+	rows := slices.Concat(failed, byOutcome[batch.Pending], skipped, succeeded)
+	b := batchBody{shownBatch{found}, len(succeeded), len(skipped), len(failed), len(byOutcome[batch.Pending]), nil, links.String()}
 	b.Finished = len(rows)
 	if found.Active() {
 		v.w.Header().Set("Refresh", "2")

@@ -19,12 +19,14 @@ type bulkAction struct {
 	// Verb is followed by a number of accounts, in the question and on the button. Noun is the title
 	// of a batch, and Consequence is shown before the person confirms.
 	Verb, Noun, Consequence string
-	// Irreversible actions always ask first, and others only for all accounts that match.
+	// Irreversible actions always ask first, as do those with caveats. Others ask only for all accounts that match.
 	Irreversible bool
 
 	permission string
 	// applies reports whether an account is counted. If it is nil, all are.
 	applies func(wire.Account) bool
+	// caveats returns what the person should know about the counted accounts before they confirm.
+	caveats func([]wire.Account) []string
 	// do works on one account, and must be safe to repeat.
 	do func(context.Context, *client.Client, batch.Item) (batch.Result, error)
 }
@@ -38,6 +40,11 @@ var bulkActions = map[string]bulkAction{
 	"refresh": {
 		Verb: "Refresh", Noun: "Refresh", permission: wire.PermAccountsWrite, do: refreshItem,
 		Consequence: "grantd asks the provider for a new token for each account, within the integration's rate limit.",
+	},
+	"retry": {
+		Verb: "Retry", Noun: "Retry", permission: wire.PermAccountsWrite, do: retryItem, caveats: retryCaveats,
+		applies:     func(a wire.Account) bool { return a.State == wire.StateNeedsReauth },
+		Consequence: "grantd presents each account's stored credential to the provider once more. An account that the provider accepts is active again, and its customer need not do anything.",
 	},
 	"disconnect": {
 		Verb: "Disconnect", Noun: "Disconnection", Irreversible: true, permission: wire.PermAccountsWrite, do: disconnectItem,

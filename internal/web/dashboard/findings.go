@@ -36,7 +36,7 @@ type evidence struct {
 	wire.Finding
 	status wire.Status
 	// The visitor's rights.
-	operates, manages, links bool
+	operates, manages, links, writes bool
 }
 
 // wordings has a row for each check of package health. It words the check's findings, and chooses their buttons.
@@ -45,6 +45,7 @@ var wordings = map[string]func(evidence) finding{
 	"misconfigured": misconfiguredFinding,
 	"paused":        pausedFinding,
 	"provider":      providerFinding,
+	"incident":      incidentFinding,
 	"needs_reauth":  reauthFinding,
 	"credentials":   expiringFinding,
 	"webhooks":      webhookFinding,
@@ -72,7 +73,7 @@ var showNodes = button{Name: "Show the nodes", Path: "/ui/cluster#nodes"}
 func (v *visit) findings(st wire.Status, found []wire.Finding) []finding {
 	all := make([]finding, len(found))
 	for i, f := range found {
-		all[i] = word(evidence{Finding: f, status: st, operates: v.operates(), manages: v.can(wire.PermAdmin), links: v.can(wire.PermLinksCreate)})
+		all[i] = word(evidence{Finding: f, status: st, operates: v.operates(), manages: v.can(wire.PermAdmin), links: v.can(wire.PermLinksCreate), writes: v.can(wire.PermAccountsWrite)})
 	}
 	return all
 }
@@ -185,6 +186,20 @@ func providerFinding(e evidence) finding {
 	})
 }
 
+const incidentAdvice = "Accounts may come back by themselves, so send no links until the incident has closed."
+
+func incidentFinding(e evidence) finding {
+	selection := "?" + url.Values{"state": {wire.StateNeedsReauth}, "incident": {e.Incident}}.Encode()
+	f := finding{Look: "bad", Title: "The provider of " + e.Integration + " has refused grants", Path: "/ui/accounts" + selection, Cause: sentence(e.Text) + " " + incidentAdvice}
+	if e.Condition == "recovered" {
+		f.Look, f.Title = "warn", "A refused account of "+e.Integration+" works again"
+	} else if e.writes {
+		f.Buttons = []button{{Name: "Retry…", Path: "/ui/bulk/retry" + selection, Main: true}}
+	}
+	f.Buttons = append(f.Buttons, button{Name: "Show the accounts", Path: f.Path})
+	return f
+}
+
 func retiringFinding(e evidence) finding {
 	return e.integrationFinding(finding{Look: "warn", Title: "The provider retires what " + e.Integration + " uses", Cause: e.Text + ".", Advice: e.Do})
 }
@@ -194,6 +209,8 @@ func (e evidence) linkFinding(f finding, state string, n int) finding {
 	f.Path = "/ui/accounts" + e.selection(state)
 	if len(about(e.status, e.Integration, "paused")) > 0 {
 		f.Cause += " No link can be made until the integration is resumed."
+	} else if e.Condition == "incident" {
+		f.Cause += " " + incidentAdvice
 	} else if e.links {
 		f.Buttons = append(f.Buttons, button{Name: "Make " + plural(n, "link"), Path: "/ui/bulk/links" + e.selection(state), Main: true})
 	}

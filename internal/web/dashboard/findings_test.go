@@ -56,6 +56,9 @@ func TestEveryFindingHasATitleACauseAndAButton(t *testing.T) {
 		{xero("misconfigured", "", "invalid_scope"), "xero does not work", "(invalid_scope)", "Correct the settings"},
 		{xero("misconfigured", "", "issuer: no route"), "xero lacks its issuer's metadata", "(no route)", "Ask the issuer again"},
 		{xero("held", "", ""), "The refreshes of xero are held", "another program", "Release…"},
+		{xero("incident", "", "invalid_grant"), "The provider of xero has refused grants", "The text.", "Retry…"},
+		{xero("incident", "recovered", ""), "A refused account of xero works again", "The text.", "Show the accounts"},
+		{xero("needs_reauth", "incident", ""), "128 of 901 xero accounts need reauth (14%)", "send no links", "Show the accounts"},
 		{xero("paused", "", "incident 7"), "xero is paused", "(incident 7)", "Resume"},
 		{xero("provider", "", "HTTP 503"), "The provider of xero fails", "(HTTP 503)", "Show details"},
 		{xero("provider", "host", "HTTP 503"), "A host fails for some accounts of xero", "The text.", "Show details"},
@@ -84,7 +87,7 @@ func TestEveryFindingHasATitleACauseAndAButton(t *testing.T) {
 	} {
 		delete(missing, c.finding.Check)
 		c.finding.Text, c.finding.Do, c.finding.Since = "the text", "the advice", wire.At(time.Now().Add(-12*time.Minute))
-		f := word(evidence{Finding: c.finding, status: st, operates: true, manages: true, links: true})
+		f := word(evidence{Finding: c.finding, status: st, operates: true, manages: true, links: true, writes: true})
 		if f.Title != c.title || !strings.Contains(f.Cause, c.cause) || len(f.Buttons) == 0 || f.Buttons[0].Name != c.button {
 			t.Errorf("got %+v, want %q, %q and the button %q", f, c.title, c.cause, c.button)
 		}

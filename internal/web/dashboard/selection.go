@@ -27,6 +27,7 @@ type confirmBody struct {
 	Total        int
 	Some         []wire.Account // the first ones
 	Ticked       []string
+	Caveats      []string
 	Counted      string // of encodeCounted
 	Nonce        string // see batchID
 	Action, Back string
@@ -65,6 +66,9 @@ func (v *visit) confirmBatch(action bulkAction, ticked []string) error {
 	if b.Total == 0 {
 		return v.show("bulk", "No account is selected", b)
 	}
+	if action.caveats != nil {
+		b.Caveats = action.caveats(accounts)
+	}
 	earlier, err := v.d.Batches.List(v.batchOwner())
 	if err != nil {
 		return batchProblem(err)
@@ -95,7 +99,7 @@ func (v *visit) submitBatch() error {
 	case len(ticked) == 0 && !confirmed:
 		v.code, v.wrong = http.StatusBadRequest, "No account is selected."
 		return v.accounts()
-	case action.Irreversible && !confirmed:
+	case (action.Irreversible || action.caveats != nil) && !confirmed:
 		return v.confirmBatch(action, ticked)
 	}
 	b := batch.Batch{ID: batchID(form.Get("nonce"), name, form.Get("counted"), ticked), Action: name, Selection: v.selectionWords(ticked), KeyID: v.key.ID}

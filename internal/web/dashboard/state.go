@@ -84,6 +84,10 @@ func (w way) status(in wire.Integration, st wire.Status) status {
 	if found := about(st, in.ID, "provider"); len(found) > 0 {
 		return status{Look: "bad", Mark: "no tokens", Title: w.outageTitle(), Text: found[0].Text + ". grantd tries again by itself."}
 	}
+	if found := about(st, in.ID, "incident"); len(found) > 0 {
+		f := incidentFinding(evidence{Finding: found[0]})
+		return status{Look: f.Look, Mark: "incident", Title: f.Title, Text: f.Cause, Fix: f.Path, FixName: "Show the refused accounts"}
+	}
 	if found := about(st, in.ID, "needs_reauth"); len(found) > 0 {
 		return status{Look: "bad", Mark: "many need reauth", Title: "Many accounts need reauth", Text: found[0].Text + ".", Fix: findingPath(found[0]), FixName: "Show these accounts"}
 	}

@@ -18,3 +18,8 @@ func (f *fakeAccounts) CheckCredential(_ context.Context, ref model.Ref) (model.
 	r.LastCheck = model.Check{At: time.Now(), Result: model.CheckAccepted}
 	return r.Account, nil
 }
+
+// Retry changes nothing. Package node tests retries with real accounts.
+func (f *fakeAccounts) Retry(ctx context.Context, ref model.Ref) (model.Account, error) {
+	return f.Account(ctx, ref)
+}

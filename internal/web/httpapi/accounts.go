@@ -120,7 +120,7 @@ func (a *api) getAccount(req *request) error {
 	if !req.key.Sees(&account) {
 		return notFound()
 	}
-	shown := accountOf(account)
+	shown := a.accountWithRetry(account)
 	if in, ok := a.Registry.Integration(account.Integration); ok {
 		shown.APIBaseURLs, shown.GitURL = proxy.Bases(in, &account), proxy.GitBase(in, &account)
 	}
@@ -206,11 +206,15 @@ func (a *api) listAccounts(req *request) error {
 	if err := req.need(wire.PermAccountsRead); err != nil {
 		return err
 	}
-	values, err := req.query("tenant", "user", "shared", "label", "state", "integration", "reason", "search", "find", "fact", "variable", "observed", "expiring", "limit", "cursor")
+	values, err := req.query("tenant", "user", "shared", "label", "state", "integration", "reason", "search", "find", "fact", "variable", "observed", "expiring", "refused_since", "incident", "limit", "cursor")
 	if err != nil {
 		return err
 	}
 	q, err := accountQuery(values)
+	if err != nil {
+		return err
+	}
+	refused, err := req.refusalFilter(values, &q)
 	if err != nil {
 		return err
 	}
@@ -229,7 +233,9 @@ func (a *api) listAccounts(req *request) error {
 		return err
 	}
 	for _, account := range found.Accounts {
-		list.Accounts = append(list.Accounts, accountOf(account))
+		if refused.matches(&account) {
+			list.Accounts = append(list.Accounts, a.accountWithRetry(account))
+		}
 	}
 	if list.NextCursor, err = req.accountCursor(found.Next); err != nil {
 		return err

@@ -190,7 +190,7 @@ func (req *request) eventOf(item feed.Item) wire.Event {
 	e := &item.Event
 	out := wire.Event{
 		ID: e.ID, Type: string(e.Type), Timestamp: wire.At(e.At),
-		Data: wire.EventData{Tenant: e.Ref.Tenant, Integration: e.Integration, Reason: e.Reason, ProviderMessage: e.ProviderMessage, Generation: e.Generation},
+		Data: wire.EventData{Tenant: e.Ref.Tenant, Integration: e.Integration, Reason: e.Reason, ProviderMessage: e.ProviderMessage, Incident: e.Incident, Generation: e.Generation},
 	}
 	if e.Ref.ID != "" {
 		out.Data.Account, out.Data.AccountName, out.Data.State = e.Ref.String(), e.DisplayName, string(e.Type.StateAfter())

@@ -116,7 +116,7 @@ func dropShown(settings map[string]json.RawMessage, id string) error {
 	if _, ok := settings["mcp"]; ok {
 		return invalid("Field \"mcp\" is read-only: it has what was found at the MCP server. Send the server's url as \"mcp_url\", and leave out the rest.")
 	}
-	for _, name := range []string{"id", "tenant", "replaces", "client_secret_set", "client_key_set", "logo", "state", "reason", "paused_at", "pause_reason", "held_at", "created_at", "updated_at"} {
+	for _, name := range []string{"id", "tenant", "replaces", "client_secret_set", "client_key_set", "logo", "state", "reason", "paused_at", "pause_reason", "held_at", "incident", "created_at", "updated_at"} {
 		delete(settings, name)
 	}
 	return nil
@@ -244,7 +244,7 @@ func (a *api) getIntegration(req *request) error {
 // integration answers with an integration and its version.
 func (req *request) integration(status int, in *registry.Integration) error {
 	req.Header().Set("ETag", `"`+strconv.FormatUint(in.Version, 10)+`"`)
-	return req.json(status, integrationOf(in))
+	return req.json(status, req.integrationWithIncident(in))
 }
 
 // deleteIntegration answers DELETE /v1/integrations/{id}. It refuses an integration that
@@ -287,7 +287,7 @@ func (a *api) listIntegrations(req *request) error {
 	visible := []wire.Integration{}
 	for _, in := range a.Registry.Integrations() {
 		if req.key.SeesIntegration(in.ID) && (tenant == "" || model.IntegrationServes(in.ID, tenant)) {
-			visible = append(visible, integrationOf(in))
+			visible = append(visible, req.integrationWithIncident(in))
 		}
 	}
 	items, next, err := page(q, visible, func(i wire.Integration) string { return i.ID })

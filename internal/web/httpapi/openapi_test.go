@@ -294,6 +294,7 @@ func TestAnswersFollowTheDocument(t *testing.T) {
 	do("PATCH", acmeGitHub, acmeKey, `{"name":"Acme Corp"}`)
 	do("PATCH", acmeGitHub, acmeKey, `{"name":7}`)
 	do("POST", "/v1/accounts/acme/dd/check", adminKey, "")
+	do("POST", acmeGitHub+"/retry", acmeKey, "")
 	do("GET", "/v1/accounts?expiring=true", acmeKey, "")
 	do("POST", acmeGitHub+"/hand-back", acmeKey, "")
 	do("POST", acmeGitHub+"/handover", acmeKey, `{"state":"writing","generation":1,"delivery":"run-1"}`)

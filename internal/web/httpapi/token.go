@@ -120,7 +120,7 @@ func (a *api) refresh(req *request) error {
 	}
 	account, err := a.Accounts.Refresh(&req.ctx, ref, in.StaleGeneration)
 	if err != nil {
-		return err
+		return withReauthDetail(err, detailNotRefreshed)
 	}
 	answer := wire.RefreshedAccount{Account: accountOf(account)}
 	if req.fromDashboard() { // its pages show no token, so it gets none

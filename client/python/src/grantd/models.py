@@ -96,6 +96,9 @@ class AccountInfo:
     """The latest test of a customer's key or password at the provider's API. A request that has
     succeeded through the proxy can take the place of the daily test. An account lacks this field if
     no test of its present credential is known."""
+    retry: Retry | None = None
+    """Says whether an account in `needs_reauth` can be tried again with its stored credential. Only
+    the calls that get, list or retry accounts return it."""
     last_refresh_at: datetime | None
     """When the last successful refresh happened. It is null before the first one."""
     failures: int
@@ -193,6 +196,8 @@ class EventData:
     provider_message: str | None = None
     """The provider's own explanation of a refusal, as one line of plain text without secrets. It is
     meant for people, and programs should look at `reason`."""
+    incident: str | None = None
+    """The id of the incident in which the account was refused or has come back, if there is one."""
     generation: int | None = None
     """The account's generation after the event."""
     lost: int | None = None
@@ -298,6 +303,19 @@ class NoticeResults:
 
     accounts: list[NoticeResult]
     """The accounts that the notice concerns, in order of tenant and id."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Retry:
+    """Says whether an account in `needs_reauth` can be tried again with its stored credential. Only
+    the calls that get, list or retry accounts return it."""
+
+    state: str
+    """`pending` means that a retry is scheduled, and the provider has not judged it yet. An account
+    with the reason `unrecognised_refusal` is never `pending`, because grantd keeps trying it
+    anyway."""
+    detail: str | None = None
+    """Tells people why a retry is impossible."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -423,6 +441,8 @@ class WebhookData:
     provider_message: str | None = None
     """The provider's own explanation of a refusal, as one line of plain text without secrets. It is
     meant for people, and programs should look at `reason`."""
+    incident: str | None = None
+    """The id of the incident in which the account was refused or has come back, if there is one."""
     state: str | None = None
     """The account's state after the event, if the event's type determines it."""
 
@@ -483,6 +503,12 @@ class AccountFilter(TypedDict, total=False):
     expiring: bool
     """With `true`, list only the accounts that have `credential_expires_at`, because their
     credential expires within 14 days."""
+    refused_since: datetime
+    """List only the accounts in `needs_reauth` that were refused at this time or later. A page can
+    then be empty although more pages follow."""
+    incident: str
+    """Like `refused_since`, with the integration and the start of the incident that has this id.
+    The answer is 400 unless the incident is the latest of its integration."""
     observed: bool
     """With `true`, list only the accounts that another system refreshes."""
 

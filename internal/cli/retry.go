@@ -1,0 +1,243 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"slices"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/input/clean"
+	"github.com/grantd/grantd/wire"
+)
+
+const (
+	// retriesAtOnce is how many requests the command sends to grantd at a time.
+	retriesAtOnce = 16
+	// The pause between two looks at the pending accounts grows from retryPauseMin to retryPauseMax.
+	retryPauseMin, retryPauseMax = 100 * time.Millisecond, 5 * time.Second
+)
+
+// retryFlags are the flags of retry.
+type retryFlags struct {
+	filter      client.AccountFilter
+	since       string
+	wait        time.Duration
+	dryRun, yes bool
+}
+
+func retryCommand() command {
+	var o retryFlags
+	return command{
+		name:  "retry",
+		args:  []string{"[TENANT/ID]"},
+		short: "try accounts in needs_reauth again with their stored credentials",
+		long: `Use this command if the provider has refused accounts by mistake, and you have removed the cause.
+Select one account, an incident, or an integration. For an incident or an integration, the command
+first says how many accounts it would try, and asks you to confirm.
+
+The command lists the accounts that have not come back, and fails if there are any. It is safe to
+interrupt or repeat. grantd makes the retries that were scheduled even if the command has ended.`,
+		flags: func(fs *flag.FlagSet) {
+			fs.StringVar(&o.filter.Incident, "incident", "", "select the accounts that were refused since the incident with this `id` began")
+			fs.StringVar(&o.filter.Integration, "integration", "", "select the refused accounts of this `integration`")
+			fs.StringVar(&o.filter.Tenant, "tenant", "", "limit the selection to this `tenant`")
+			fs.StringVar(&o.since, "since", "", "limit the selection to accounts that were refused since this `time`, or this long ago: 2026-01-31T08:00:00Z or 2h")
+			registerDuration(fs, &o.wait, "wait", time.Minute, "longest `time` to wait for the provider's answers")
+			fs.BoolVar(&o.dryRun, "dry-run", false, "count and list the accounts, and change nothing")
+			registerYes(fs, &o.yes)
+		},
+		call: o.run,
+	}
+}
+
+// retryResult is how far the retry of an account has come.
+type retryResult string
+
+const (
+	retryWanted     retryResult = "can be tried"
+	retryImpossible retryResult = "cannot be tried"
+	retryPending    retryResult = "still pending"
+	retryRefused    retryResult = "still refused"
+	retryActive     retryResult = "active"
+)
+
+// retried is a selected account, as it was when its retry was scheduled.
+type retried struct {
+	wire.Account
+	result retryResult
+	why    string
+}
+
+type retries []retried
+
+func (o *retryFlags) run(ctx context.Context, in *input, c *client.Client) error {
+	all, err := o.selected(ctx, in, c)
+	if err != nil {
+		return err
+	}
+	count := countOf(all.count(retryWanted), "account", "accounts")
+	fmt.Fprintf(in.Stderr, "%s can be tried again, and %d cannot.\n", count, all.count(retryImpossible))
+	if o.dryRun {
+		return all.list(in)
+	}
+	if in.arg() == "" && all.count(retryWanted) > 0 {
+		if err := in.confirm(o.yes, "Try "+count+" again?"); err != nil {
+			return err
+		}
+	}
+	err = all.schedule(ctx, c)
+	if err == nil {
+		err = all.await(ctx, c, o.wait)
+	}
+	return errors.Join(err, all.report(in))
+}
+
+func (o *retryFlags) selected(ctx context.Context, in *input, c *client.Client) (all retries, _ error) {
+	f := o.filter
+	switch one := in.arg() != ""; {
+	case one == (f.Incident+f.Integration != ""):
+		return nil, usagef("name one account, or select accounts with --incident or --integration")
+	case one && f.Tenant+o.since != "":
+		return nil, usagef("--tenant and --since go with --incident or --integration")
+	case one:
+		a, err := c.Account(ctx, in.arg())
+		return retries{planRetry(a)}, err
+	}
+	if o.since != "" {
+		since, err := pastTime("--since", o.since, time.Now())
+		if err != nil {
+			return nil, err
+		}
+		f.RefusedSince = since.UTC().Format(time.RFC3339Nano)
+	}
+	f.State, f.Tenant, f.Limit = wire.StateNeedsReauth, wire.IDOf(clean.Name(f.Tenant)), pageSize
+	for a, err := range c.AllAccounts(ctx, f) {
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, planRetry(a))
+	}
+	if len(all) == 0 && f.Integration != "" { // A misspelt name must not look like success.
+		if _, err := c.Integration(ctx, f.Integration); err != nil {
+			return nil, fmt.Errorf("integration %s: %w", f.Integration, err)
+		}
+	}
+	return all, nil
+}
+
+func planRetry(a wire.Account) retried {
+	switch {
+	case a.State == wire.StateActive:
+		return retried{a, retryActive, ""}
+	case a.State != wire.StateNeedsReauth:
+		return retried{a, retryImpossible, "the account is " + a.State}
+	case a.Retry == nil:
+		return retried{a, retryImpossible, "the node runs an earlier version; upgrade all nodes first"}
+	case a.Retry.Is(wire.RetryImpossible):
+		return retried{a, retryImpossible, a.Retry.Detail}
+	}
+	return retried{a, retryWanted, a.Reason}
+}
+
+func (all retries) schedule(ctx context.Context, c *client.Client) error {
+	return all.advance(ctx, retryWanted, func(ctx context.Context, r *retried) (wire.Account, error) {
+		a, err := c.Retry(ctx, r.Name())
+		if err == nil {
+			r.Account = a
+		}
+		return a, err
+	})
+}
+
+// await reads the pending accounts until none is left, or the time is over.
+func (all retries) await(ctx context.Context, c *client.Client, most time.Duration) error {
+	waiting, cancel := context.WithTimeout(ctx, most)
+	defer cancel()
+	err := follow(waiting, retryPauseMin, retryPauseMax, func() (bool, error) {
+		err := all.advance(waiting, retryPending, func(ctx context.Context, r *retried) (wire.Account, error) { return c.Account(ctx, r.Name()) })
+		return err != nil || all.count(retryPending) == 0, err
+	})
+	if waiting.Err() != nil {
+		return ctx.Err()
+	}
+	return err
+}
+
+// advance sends a request for each account that has a certain result, and notes what the answer shows. It ends
+// at the first lasting error that is not about one account.
+func (all retries) advance(ctx context.Context, from retryResult, send func(context.Context, *retried) (wire.Account, error)) error {
+	work, within := errgroup.WithContext(ctx)
+	work.SetLimit(retriesAtOnce)
+	for i := range all {
+		if r := &all[i]; r.result == from && within.Err() == nil {
+			work.Go(func() error {
+				return follow(within, removalPauseMin, removalPauseMax, func() (bool, error) {
+					err := r.note(send(within, r))
+					return err == nil, err
+				})
+			})
+		}
+	}
+	return work.Wait()
+}
+
+// note sets the result from an answer about the account. It returns the errors that say nothing about the account.
+func (r *retried) note(now wire.Account, err error) error {
+	switch code := client.CodeOf(err); {
+	case slices.Contains([]wire.Code{wire.CodeNotFound, wire.CodeDisconnected, wire.CodeNeedsReauth}, code):
+		r.result, r.why = retryImpossible, "grantd has answered "+string(code)
+	case err != nil:
+		return err
+	case now.AwaitsRetry(r.Account):
+		r.result, r.why = retryPending, "grantd goes on by itself"
+	case now.Retry.Is(wire.RetryPossible):
+		r.result, r.why = retryRefused, now.Reason
+	default:
+		*r = planRetry(now)
+	}
+	return nil
+}
+
+func (all retries) count(result retryResult) (n int) {
+	for i := range all {
+		if all[i].result == result {
+			n++
+		}
+	}
+	return n
+}
+
+// list prints the accounts that are not active.
+func (all retries) list(in *input) error {
+	if all.count(retryActive) == len(all) {
+		return nil
+	}
+	t := newTable(in.Stdout, "ACCOUNT", "RETRY", "DETAIL")
+	for _, r := range all {
+		if r.result != retryActive {
+			t.row(r.Name(), string(r.result), r.why)
+		}
+	}
+	return t.flush()
+}
+
+// report prints the results, and returns an error unless all accounts are active.
+func (all retries) report(in *input) error {
+	if err := all.list(in); err != nil {
+		return err
+	}
+	active := all.count(retryActive)
+	fmt.Fprintf(in.Stdout, "%d active, %d still refused, %d still pending, %d cannot be tried.\n", active, all.count(retryRefused), all.count(retryPending), all.count(retryImpossible))
+	if n := all.count(retryWanted); n > 0 {
+		return fmt.Errorf("%s may have got no retry; run the command again", countOf(n, "account", "accounts"))
+	}
+	if active < len(all) {
+		return fmt.Errorf("%s not come back", countOf(len(all)-active, "account has", "accounts have"))
+	}
+	return nil
+}

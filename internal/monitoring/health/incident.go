@@ -1,0 +1,81 @@
+package health
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+)
+
+// Incident is an integration's open incident: a run of refusals that may be a mistake.
+type Incident struct {
+	Integration, ID string
+	Since           time.Time
+	// Recovered is set if a refused account has worked since refusals last came together.
+	Recovered bool
+	// Code and Message are what the provider said at first.
+	Code, Message string
+	// Edited names the settings that were changed before the incident, at EditedAt.
+	Edited   string
+	EditedAt time.Time
+}
+
+func checkIncidents(f *Facts) (all []Finding) {
+	for _, in := range f.Incidents {
+		found := Finding{
+			Check: "incident", Integration: in.Integration, Incident: in.ID, Since: in.Since, Reason: in.Code,
+			Text: fmt.Sprintf("an incident of %s is open%s: the provider has refused grants, possibly by mistake", in.Integration, since(in.Since, f.Now)),
+		}
+		if said := cmp.Or(in.Message, in.Code); said != "" {
+			found.Text += fmt.Sprintf(", and said %q", said)
+		}
+		if in.Edited != "" {
+			found.Text += fmt.Sprintf("; before that, on %s, an edit changed %s", in.EditedAt.UTC().Format("2006-01-02 15:04 UTC"), in.Edited)
+		}
+		if in.Recovered {
+			found.Condition = "recovered"
+			found.Text += "; at least one refused account works again"
+		}
+		switch {
+		case !f.Quiet.IsZero():
+			found.Text += "; grantd tries no account while the cluster is quiet"
+		case slices.ContainsFunc(f.Paused, func(p Paused) bool { return p.Integration == in.Integration }):
+			found.Text += "; grantd tries no account while the integration is paused"
+		case in.Recovered:
+			found.Text += ", so each of the others gets one retry"
+		default:
+			found.Text += "; grantd tries a few of the accounts again, and all of them if one works"
+		}
+		found.Do = waitForIncident
+		if !in.Recovered {
+			found.Do += "; if you have removed the cause, try all accounts now: grantd retry --incident " + in.ID
+			if in.Edited != "" {
+				found.Do = "check the edit; " + found.Do
+			}
+		}
+		all = append(all, found)
+	}
+	return all
+}
+
+const waitForIncident = "send no connect links until the incident has closed"
+
+// mindIncidents changes the advice of a finding about accounts in needs_reauth, if they may come back by themselves.
+func (f *Facts) mindIncidents(found Finding) Finding {
+	if slices.ContainsFunc(f.Incidents, func(in Incident) bool { return found.Integration == "" || found.Integration == in.Integration }) {
+		found.Condition = "incident"
+		found.Do += "; " + waitForIncident
+	}
+	return found
+}
+
+// incidents returns the incidents that may concern the tenant's accounts. It leaves out the operator's edit and
+// the provider's words, which may be about another tenant.
+func (o *Own) incidents(all []Incident) (own []Incident) {
+	for _, in := range all {
+		if o.Tallies[in.Integration].NeedsReauth > 0 {
+			own = append(own, Incident{Integration: in.Integration, ID: in.ID, Since: in.Since, Recovered: in.Recovered})
+		}
+	}
+	return own
+}

@@ -1,0 +1,160 @@
+package node_test
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/node"
+	"github.com/grantd/grantd/internal/node/nodetest"
+	"github.com/grantd/grantd/wire"
+)
+
+// retryRig has three nodes, and one account for each of six tenants. Its client asks only the first node.
+type retryRig struct {
+	verdictRig
+	refusal  atomic.Pointer[string] // the body with which the provider refuses; nil: it gives tokens
+	accounts []string
+}
+
+func newRetryRig(t *testing.T) *retryRig {
+	r := &retryRig{verdictRig: verdictRig{t: t}}
+	r.providers = handlerTransport{http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		body := `{"access_token":"token-` + model.NewID() + `","token_type":"Bearer","expires_in":86400}`
+		if refusal := r.refusal.Load(); refusal != nil {
+			body = *refusal
+			w.WriteHeader(http.StatusBadRequest)
+		}
+		_, _ = io.WriteString(w, body)
+	})}
+	cluster := nodetest.New(t, nodetest.Options{Expect: 3, Shards: 3})
+	var opening errgroup.Group
+	for _, name := range []string{"n1", "n2", "n3"} {
+		cfg := cluster.Config(name, false)
+		cfg.Transport = r.providers
+		opening.Go(func() error { return cluster.Open(within(t, time.Minute), cfg) })
+	}
+	r.must(opening.Wait())
+	cluster.Balance()
+	const key = "the-admin-key-of-the-retries-long-enough"
+	r.must(cluster.Core("n1").Registry.EnsureAdmin(t.Context(), model.NewSecret(key), wire.Permissions()))
+	r.grantd = handlerTransport{node.WholeAPI(cluster.Core("n1"), r.providers)}
+	r.api = r.clientWith(key)
+	_, err := r.api.PutIntegration(t.Context(), "crm", wire.NewIntegration{
+		Provider: wire.ProviderCustom, ClientID: "client", ClientSecret: "client-secret",
+		Settings: settingsIn(t, `"token_url": "https://crm.example/token", "refresh_rotation": "static"`),
+	})
+	r.must(err)
+	time.Sleep(time.Second)
+	for i := range 6 {
+		a, err := r.api.CreateAccount(t.Context(), wire.NewAccount{
+			Tenant: fmt.Sprint("t", i), ID: "a", Integration: "crm", Credentials: wire.Credentials{Type: wire.TypeOAuth2, RefreshToken: wire.Secret(model.NewID())},
+		})
+		r.must(err)
+		_, err = r.api.Token(t.Context(), a.Name(), 0)
+		r.must(err)
+		r.accounts = append(r.accounts, a.Name())
+	}
+	return r
+}
+
+func (r *retryRig) clientWith(key wire.Secret) *client.Client {
+	c, err := client.New("https://grantd.example", key, client.Options{HTTP: &http.Client{Transport: r.grantd}})
+	r.must(err)
+	return c
+}
+
+// refuseAll has the provider refuse all accounts, and returns the incident.
+func (r *retryRig) refuseAll() *wire.Incident {
+	r.refusal.Store(new(`{"error":"invalid_grant","error_description":"Ada is locked"}`))
+	for _, name := range r.accounts {
+		time.Sleep(2 * time.Second)
+		if _, err := r.api.Refresh(r.t.Context(), name, nil); client.CodeOf(err) != wire.CodeNeedsReauth {
+			r.t.Fatalf("%s: %v", name, err)
+		}
+	}
+	in, err := r.api.Integration(r.t.Context(), "crm")
+	if err != nil || in.Incident == nil || !in.Incident.Open || !strings.Contains(in.Incident.ProviderMessage, "Ada") {
+		r.t.Fatalf("the incident is %+v: %v", in.Incident, err)
+	}
+	return in.Incident
+}
+
+func (r *retryRig) wantListed(f client.AccountFilter, want int) {
+	r.t.Helper()
+	if list, err := r.api.Accounts(r.t.Context(), f); err != nil || len(list.Accounts) != want {
+		r.t.Errorf("%+v lists %d accounts, want %d: %v", f, len(list.Accounts), want, err)
+	}
+}
+
+func TestRetryOfAnIncidentAtOneOfThreeNodes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRetryRig(t)
+		incident := r.refuseAll()
+		r.wantListed(client.AccountFilter{Incident: incident.ID}, 6)
+		r.wantListed(client.AccountFilter{RefusedSince: incident.Since.Add(-time.Minute).Format(time.RFC3339)}, 6)
+		r.wantListed(client.AccountFilter{RefusedSince: time.Now().Add(time.Minute).Format(time.RFC3339)}, 0)
+		for _, f := range []client.AccountFilter{{Incident: "other"}, {RefusedSince: "soon"}, {Incident: incident.ID, State: wire.StateActive}} {
+			if _, err := r.api.Accounts(t.Context(), f); err == nil {
+				t.Errorf("%+v is accepted", f)
+			}
+		}
+		r.refusal.Store(nil)
+		for _, name := range r.accounts {
+			if a, err := r.api.Retry(t.Context(), name); err != nil || !a.Retry.Is(wire.RetryPending) && a.State != wire.StateActive {
+				t.Errorf("%s: %+v, %v", name, a.Retry, err)
+			}
+		}
+		time.Sleep(5 * time.Second)
+		r.wantListed(client.AccountFilter{State: wire.StateActive}, 6)
+		if st, err := r.api.Status(t.Context()); err != nil || !strings.Contains(st.Verdict, "works again") {
+			t.Errorf("after the recovery: %q, %v", st.Verdict, err)
+		}
+		events, err := r.api.Events(t.Context(), client.EventFilter{After: "start"}, time.Second, 100)
+		r.must(err)
+		named := make(map[model.EventType]int)
+		for _, e := range events.Events {
+			if e.Data.Incident == incident.ID {
+				named[model.EventType(e.Type)]++
+			}
+		}
+		if named[model.EventAuthError] < 4 || named[model.EventReactivated] != 6 {
+			t.Errorf("these events name the incident: %v", named)
+		}
+	})
+}
+
+func TestRetryAndIncidentForATenantsKey(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRetryRig(t)
+		incident := r.refuseAll()
+		key, err := r.api.CreateKey(t.Context(), wire.NewKey{Tenant: "t5", Permissions: []string{wire.PermAccountsRead}})
+		r.must(err)
+		r.api = r.clientWith(key.Secret)
+		r.wantListed(client.AccountFilter{Incident: incident.ID}, 1)
+		in, err := r.api.Integration(t.Context(), "crm")
+		r.must(err)
+		st, err := r.api.Status(t.Context())
+		r.must(err)
+		for _, seen := range []string{fmt.Sprint(in.Incident), fmt.Sprint(st.Findings)} {
+			if !strings.Contains(seen, incident.ID) || strings.Contains(seen, "Ada") || strings.Contains(seen, "invalid_grant") {
+				t.Errorf("the tenant sees %s", seen)
+			}
+		}
+		if last := st.Findings[len(st.Findings)-1]; last.Condition != "incident" {
+			t.Errorf("this finding ignores the incident: %+v", last)
+		}
+		if _, err := r.api.Retry(t.Context(), "t5/a"); client.CodeOf(err) != wire.CodeForbidden {
+			t.Errorf("a reader's retry: %v", err)
+		}
+	})
+}
