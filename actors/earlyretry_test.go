@@ -342,6 +342,8 @@ func TestProviderThatIsDownGetsFewProbesHoweverManyCallersWait(t *testing.T) {
 						})
 					}
 				}
+				// An account that nobody asks for in a minute falls back to the longer pauses of the schedule.
+				checks.Go(func() { keepAsking(1, 1, c.outage, ask) })
 				keepAsking(c.callers, c.accounts, c.outage, ask)
 				checks.Wait()
 				for end := time.Now(); ask(0) != nil; time.Sleep(c.outage / 1000) {

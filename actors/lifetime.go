@@ -10,9 +10,6 @@ import (
 // callers' reports. One report shows nothing, because APIs also refuse valid tokens. The account's history
 // keeps the first report, so that it outlasts the actor and a change of the leader.
 
-// reasonBeforeExpiry is the reason of [model.WhatTokenRefused] if a token was reported before its assumed expiry.
-const reasonBeforeExpiry = "before_assumed_expiry"
-
 // minLearnedLifetime is how old a reported token must be for the report to show its lifetime.
 const minLearnedLifetime = time.Minute
 
@@ -47,12 +44,12 @@ func (a *account) learnLifetime() {
 		return
 	}
 	after := rec.Clone()
-	lines := a.lines(model.WhatTokenRefused, reasonBeforeExpiry, "a caller was refused after "+lived.Round(time.Second).String())
+	if after.Failures == 0 { // else the back-off holds
+		after.NextRefreshAt = now
+	}
+	lines := a.lines(model.WhatTokenRefused, model.ReasonBeforeExpiry, "a caller was refused after "+lived.Round(time.Second).String())
 	if previous := ageWhenReported(h.Lines, rec.Generation-1); previous > 0 {
 		after.LearnedLifetime, after.ExpiresAt = max(lived, previous), now
-		if after.Failures == 0 { // else the back-off holds
-			after.NextRefreshAt = now
-		}
 		lines = append(lines, a.lines(model.WhatLifetimeCorrected, "", "two tokens in a row were refused early, so grantd assumes a lifetime of "+after.LearnedLifetime.Round(time.Second).String())...)
 	}
 	if err := a.commit(after, lines, nil); err != nil {
@@ -63,7 +60,7 @@ func (a *account) learnLifetime() {
 // reportedAt returns when the token of a generation was reported before its assumed expiry, or the zero time.
 func reportedAt(history []model.NumberedLine, generation uint64) time.Time {
 	for _, l := range history {
-		if l.Generation == generation && l.What == model.WhatTokenRefused && l.Reason == reasonBeforeExpiry {
+		if l.Generation == generation && l.What == model.WhatTokenRefused && l.Reason == model.ReasonBeforeExpiry {
 			return l.At
 		}
 	}

@@ -175,7 +175,8 @@ type Account struct {
 	ImportedExpiresAt time.Time
 	// SpentTokens are the hashes of earlier imported tokens that were used and replaced since.
 	// RefusedTokens are those of tokens that the provider has refused. Both hold the newest
-	// [MaxPastTokens]. A repeated import does not bring them back.
+	// [MaxPastTokens]. A repeated import does not bring them back. SpentTokens also has fingerprints
+	// of the tokens that refreshes have spent; see importspent.go in package actors.
 	SpentTokens, RefusedTokens [][]byte
 	// ImportedTokenID identifies that token among all accounts, see [TokenID]; empty: not
 	// known.

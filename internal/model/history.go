@@ -85,6 +85,9 @@ const ReasonSameToken = "same_token"
 // credentials so often in a row that grantd pauses between its follow-ups.
 const ReasonReportsHeldBack = "reports_held_back"
 
+// ReasonBeforeExpiry is the reason of [WhatTokenRefused] if a token was reported before its assumed expiry.
+const ReasonBeforeExpiry = "before_assumed_expiry"
+
 // Reasons of lines about other accounts with the same grant.
 const (
 	ReasonGrantShared = "grant_shared" // of revocation_skipped: another account holds the grant
