@@ -17,7 +17,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/grantd/grantd/bench/worker"
-	"github.com/grantd/grantd/tests/process"
+	programs "github.com/grantd/grantd/tests/process"
 )
 
 // TestMain also is the program that runs the processes of strategies.
@@ -51,7 +51,7 @@ func named[T any](t *testing.T, all []T, nameOf func(T) string, names ...string)
 
 func measure(t *testing.T, scenario string, strategies ...string) *Report {
 	t.Helper()
-	process.NeedsMoreThanGo(t)
+	programs.NeedsMoreThanGo(t)
 	if testing.Short() {
 		t.Skip("it starts databases; run it without -short")
 	}
@@ -64,7 +64,7 @@ func measure(t *testing.T, scenario string, strategies ...string) *Report {
 		t.Fatal(err)
 	}
 	if left := report.Tables[0].LeftOut; len(left) > 0 {
-		process.Missing(t, "strategies are left out: %v", left)
+		programs.Missing(t, "strategies are left out: %v", left)
 	}
 	return report
 }
