@@ -70,7 +70,7 @@ func afterRefusal(in *registry.Integration, v view, id string) registry.Incident
 			i.Edit = in.ClientEdit
 		}
 	case i.Confirmations > 0 && (now.Sub(i.RefusedAt) > calm || i.RecoveredAt.After(i.RefusedAt) && now.Sub(i.RecoveredAt) > minPause):
-		i.WaveAt, i.Probes = now, 0
+		i.WaveAt, i.ProbedAt, i.Probes = now, now, 0
 	case now.Sub(i.RefusedAt) < calm/2: // A write for each refusal would be too many.
 		return i
 	}

@@ -115,9 +115,10 @@ func (t *Tracker) Stored(in *registry.Integration, before, after *model.Account)
 		})
 	case in.MayRetry(after) && !after.AwaitsRetry():
 		t.update(in.ID, func(w *watch) bool {
+			isNew := before.State == model.StateActive
 			// The newest refusal of a grant that had worked is the likeliest to be a mistake.
-			w.addCandidate(after.Ref, before.State == model.StateActive && !after.LastRefreshAt.IsZero())
-			w.todo.search = w.todo.search || after.RefusedAt().Before(w.retryBefore) // Its answer was slower than the recovery.
+			w.addCandidate(after.Ref, isNew && !after.LastRefreshAt.IsZero())
+			w.todo.search = w.todo.search || isNew && after.RefusedAt().Before(w.retryBefore) // Its answer was slower than the recovery.
 			return true
 		})
 	}

@@ -213,7 +213,7 @@ var troubles = []trouble{
 	{
 		name: "a firewall's page", api: firewall, check: firewall, token: firewall, describedBy: refusesBy403, formRefuses: true,
 		want: map[means]outcomes{
-			byRenewal: {stays(8), stays(0), stays(6)},
+			byRenewal: {stays(14), stays(0), stays(6)}, // Once its token has expired, the account is tried as often as a probe.
 			byCheck:   {stays(3), stays(0), stays(heldBack)},
 			byReports: {stays(0), stays(0), ends(0)},
 		},
