@@ -53,13 +53,13 @@ test: test-go ## run the tests that need Go alone
 
 .PHONY: test-all
 test-all: deps ## install what is missing, and run all suites; test-rest leaves out those of make test
-	@$(GO) run ./scripts/suites go rest
+	@$(GO) run ./scripts/suites -only '$(ONLY)' go rest
 
 # scripts/suites/table.go has the suites.
 test-rest test-race test-system test-browser test-clients test-deploy test-upgrade: deps
 test-go test-packages test-simulations: servers
 test-%:
-	@$(GO) run ./scripts/suites $*
+	@$(GO) run ./scripts/suites -only '$(ONLY)' $*
 
 # A test would otherwise have to compile these servers within its time-out.
 .PHONY: servers

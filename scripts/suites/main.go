@@ -2,13 +2,14 @@
 // through make, which sets the flags of the build and installs programs.
 //
 // Its arguments are names of suites. "go" stands for the suites that need Go alone, and "rest" for
-// the others. Without arguments, it lists the suites.
+// the others. Without arguments, it lists the suites. With -only, it runs one test.
 //
 // table.go has the suites, plan.go finds their tests, and report.go reads the results.
 package main
 
 import (
 	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -19,13 +20,15 @@ import (
 )
 
 func main() {
-	if err := run(os.Args[1:], os.Stdout); err != nil {
+	only := flag.String("only", "", "run only the test with this `name`, even if its result is cached")
+	flag.Parse()
+	if err := run(flag.Args(), *only, os.Stdout); err != nil {
 		fmt.Fprintln(os.Stderr, "suites:", err)
 		os.Exit(1)
 	}
 }
 
-func run(names []string, out io.Writer) error {
+func run(names []string, only string, out io.Writer) error {
 	if len(names) == 0 {
 		for _, s := range suites {
 			fmt.Fprintf(out, "  make test-%-11s %s\n", s.name, s.about)
@@ -43,6 +46,12 @@ func run(names []string, out io.Writer) error {
 	if err := assign(suites, tests); err != nil {
 		return err
 	}
+	if only != "" {
+		tests = slices.DeleteFunc(tests, func(t test) bool { return t.name != only })
+		if chosen = narrow(chosen, tests); len(chosen) == 0 {
+			return fmt.Errorf("these suites have no test %s; make test-all ONLY=NAME looks in all suites", only)
+		}
+	}
 	var reports []*report
 	for _, s := range chosen {
 		fmt.Fprintf(out, "== %s: %s\n", s.name, s.about)
@@ -59,6 +68,17 @@ func choose(all []*suite, names []string) ([]*suite, error) {
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(all), func(s *suite) bool { return !slices.ContainsFunc(names, s.isCalled) }), nil
+}
+
+// narrow returns the suites that have one of some tests with the same name, changed to run nothing else.
+func narrow(all []*suite, tests []test) (some []*suite) {
+	for _, s := range all {
+		if packages, _ := s.selection(tests); len(packages) > 0 {
+			s.flags = slices.Concat(s.flags, []string{"-count=1", "-run=^" + tests[0].name + "$"})
+			some = append(some, s)
+		}
+	}
+	return some
 }
 
 func (s *suite) isCalled(name string) bool {

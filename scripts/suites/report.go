@@ -119,8 +119,7 @@ func (r *report) failPackage(pkg string) {
 func (r *report) fail(pkg, name, what string) {
 	fmt.Fprint(r.out, strings.Join(r.running[pkg][name], ""))
 	delete(r.running[pkg], name)
-	repeat := slices.Concat(r.suite.environment(), []string{"go test -count=1"}, r.suite.flags, []string{pkg, "-run '^" + name + "$'"})
-	r.failures = append(r.failures, failure{pkg, pkg + " " + what, strings.Join(repeat, " ")})
+	r.failures = append(r.failures, failure{pkg, pkg + " " + what, "make test-" + r.suite.name + " ONLY=" + name})
 }
 
 // finish takes the result of the suite's command.

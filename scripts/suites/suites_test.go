@@ -78,7 +78,7 @@ func TestSummaryNamesEachKindOfFailure(t *testing.T) {
 		t.Errorf("the run is green, or shows the output of a test that has passed:\n%s", &out)
 	}
 	for _, want := range []string{
-		"the cause", "FAILED ./fails TestIt\n  repeat it with: TEST_PROGRAMS=none go test -count=1 -short ./fails -run '^TestIt$'",
+		"the cause", "FAILED ./fails TestIt\n  repeat it with: make test-all ONLY=TestIt",
 		"elsewhere", "FAILED ./exits TestIt", "undefined: misspelt", "FAILED ./broken", "repeat it with: make test-lint",
 		"skipped ./skips TestIt: only root can", "1 passed, 4 failed, 1 skipped",
 	} {
