@@ -99,9 +99,9 @@ func (s *System) incidentOf(rec *model.Account, j *job, f *model.Failure) string
 		if s.incidents.Succeeded(in); !rec.AwaitsRetry() {
 			return ""
 		}
-	case f.Class != model.Terminal || mayBeSpent(rec, in):
+	case f.Class != model.Terminal:
 		return ""
-	case rec.State == model.StateActive:
+	case rec.State == model.StateActive && !mayBeSpent(rec, in):
 		refused := *rec
 		if refused.State, refused.Reason = model.StateNeedsReauth, f.Code; !in.MayRetry(&refused) {
 			return ""

@@ -47,6 +47,18 @@ func TestAccountsComeBackAfterAMistakenRefusal(t *testing.T) {
 		"a short trouble": {time.Minute, 30 * time.Second, func(*rig) {}},
 		"a long trouble":  {30 * time.Minute, 5 * time.Minute, func(*rig) {}},
 		"a restart":       {time.Minute, 30 * time.Second, func(r *rig) { r.stop(); r.start() }},
+		"a gateway's errors in between": {time.Second, 30 * time.Second, func(r *rig) {
+			for _, f := range []*model.Failure{refusal(model.Ambiguous, "http_502", 502), refusal(model.Terminal, "invalid_grant", 400)} {
+				_, end := r.refuse(func(model.TokenRequest) *model.Failure { return f })
+				time.Sleep(15 * time.Second)
+				end()
+			}
+		}},
+		"a recovery that the node has missed": {time.Second, 5 * time.Second, func(r *rig) {
+			r.stop()
+			r.ints.edit(func(in *registry.Integration) { in.Incident.RecoveredAt, in.Incident.ClosedAt = time.Now(), time.Now() })
+			r.start()
+		}},
 		"an edit": {30 * time.Minute, 10 * time.Second, func(r *rig) {
 			r.ints.edit(func(in *registry.Integration) { in.ClientEdit.At = time.Now() })
 		}},

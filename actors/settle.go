@@ -328,8 +328,10 @@ func (s *settlement) failTerminally(rec *model.Account, f *model.Failure, attemp
 	switch {
 	case mayBeSpent(rec, c.integration) && rec.Restored == model.RestoredWaiting:
 		reason = model.ReasonOldBackup
+	case mayBeSpent(rec, c.integration) && f.Sent && rec.Failures > 0 && (c.incident != "" || rec.AwaitsRetry()):
+		// A provider that fails, and also refuses unspent tokens, has not shown that this one is spent.
 	case mayBeSpent(rec, c.integration):
-		s.line(model.WhatOutcomeLost, reason, "an earlier refresh was sent and its answer never came; the refresh token is spent", attempt, c)
+		s.line(model.WhatOutcomeLost, reason, "an earlier refresh was sent and its answer never came; the refresh token is probably spent", attempt, c)
 		reason = model.ReasonOutcomeLost
 	case hold.MayBeSpentElsewhere(c.integration, rec):
 		explained := *f

@@ -90,7 +90,7 @@ func (p Policy) retryUncertainAt(a *model.Account, in *registry.Integration, end
 		last = soonest
 	}
 	switch {
-	case len(a.AccessToken) == 0:
+	case len(a.AccessToken) == 0, a.AwaitsRetry(): // Callers get no token of an account that needs_reauth.
 		return last
 	case a.Claim.FromBackup():
 		return latest(end.deadline, a.ExpiresAt)

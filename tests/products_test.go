@@ -22,7 +22,7 @@ import (
 	"github.com/grantd/grantd/wire"
 )
 
-// These tests connect accounts at real products, which are too large for make test. They run only with
+// These tests connect accounts at real products, which are too large for make test-all. They run only with
 // PRODUCTS_LONG=1, which make soak sets. conda-forge has the programs, as couchdb, minio-server and gitea.
 
 // productServer is a server on a loopback address.

@@ -24,6 +24,9 @@ const (
 	calm = 10 * time.Minute
 	// deserted is how long a probe must be overdue to show that no node has a refused account left.
 	deserted = time.Minute
+	// lateRetries is how long after a recovery a shard's new leader looks for accounts that have missed their retry.
+	// Their shard may have had no leader, or one of an earlier version.
+	lateRetries = 24 * time.Hour
 	// recentEdit is how long before an incident an edit is worth naming, even if the client has worked since.
 	recentEdit = time.Hour
 )
@@ -130,6 +133,11 @@ func probe(i registry.Incident, v view, now time.Time) registry.Incident {
 		i.Confirmations++
 	}
 	return i
+}
+
+// mayOweRetries reports whether accounts of the incident may still be tried.
+func mayOweRetries(i registry.Incident, now time.Time) bool {
+	return i.Open() || now.Sub(i.RecoveredAt) < lateRetries
 }
 
 // isExhausted reports whether an incident gets no further probes.

@@ -153,10 +153,10 @@ func (t *Tracker) Deleted(id string) {
 	delete(t.watches, id)
 }
 
-// ShardAcquired says that the node leads another shard, which may have accounts of open incidents.
+// ShardAcquired says that the node leads another shard, which may have accounts of incidents.
 func (t *Tracker) ShardAcquired() {
 	for _, in := range t.store.Integrations() {
-		if in.Incident.Open() {
+		if mayOweRetries(in.Incident, time.Now()) {
 			t.update(in.ID, func(w *watch) bool { w.todo.search = true; return true })
 		}
 	}

@@ -96,9 +96,11 @@ func (w *watch) step(work todo) (open bool, err error) {
 	})
 	in, ok := w.store.Integration(w.id)
 	if !ok || !in.Incident.Open() {
-		w.seen = nil
+		if w.seen = nil; ok && work.search && mayOweRetries(in.Incident, time.Now()) && w.accounts.MayAsk(in) {
+			err = w.search(in)
+		}
 		w.locked(func() { w.knowsAll, w.retryBefore = false, time.Time{} })
-		return false, nil
+		return false, err
 	}
 	if !w.accounts.MayAsk(in) {
 		return true, errPaused
@@ -124,7 +126,7 @@ func (w *watch) noteRecovery(i registry.Incident) bool {
 
 // isMember reports whether an account was refused in the integration's incident, and may be tried again.
 func isMember(in *registry.Integration, a *model.Account) bool {
-	return a != nil && a.Integration == in.ID && in.MayRetry(a) && a.RefusedSince.After(in.Incident.From())
+	return a != nil && a.Integration == in.ID && in.MayRetry(a) && a.RefusedAt().After(in.Incident.From())
 }
 
 // search reads the incident's accounts. Those that were refused before a recovery get their retry, and all become candidates.
@@ -139,7 +141,7 @@ func (w *watch) search(in *registry.Integration) error {
 		}
 		found++
 		w.locked(func() { w.addCandidate(a.Ref, rand.N(found) < maxCandidates) }) // The sample must not be of one tenant.
-		if !a.AwaitsRetry() && a.RefusedSince.Before(recovered) {
+		if !a.AwaitsRetry() && a.RefusedAt().Before(recovered) {
 			retries.Go(func() error {
 				return w.accounts.Retry(w.ctx, a.Ref, recovered, "another account of the incident "+in.Incident.ID+" works again")
 			})

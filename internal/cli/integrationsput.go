@@ -170,7 +170,7 @@ func confirmClient(ctx context.Context, in *input, c *client.Client, old wire.In
 		if a.Type != wire.TypeOAuth2 || a.Integration != id { // the list also has the accounts of tenants' own integrations
 			continue
 		}
-		fmt.Fprintf(in.Stderr, "grantd: warning: refresh tokens work only with the client that they were issued to. With another client id, each account of %s must be authorised again when its next refresh is due. Restoring the old client id does not bring them back.\n", plain(id))
+		fmt.Fprintf(in.Stderr, "grantd: warning: refresh tokens work only with the client that they were issued to. With another client id, each account of %s must be authorised again when its next refresh is due. If the change was a mistake, restore the old client id; grantd then tries the refused accounts again where that is safe.\n", plain(id))
 		return in.ask("Give " + id + " another client id?")
 	}
 	return nil

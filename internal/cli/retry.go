@@ -194,7 +194,7 @@ func (r *retried) note(now wire.Account, err error) error {
 	case err != nil:
 		return err
 	case now.AwaitsRetry(r.Account):
-		r.result, r.why = retryPending, "grantd goes on by itself"
+		r.result, r.why = retryPending, "grantd goes on by itself, unless the integration is paused"
 	case now.Retry.Is(wire.RetryPossible):
 		r.result, r.why = retryRefused, now.Reason
 	default:

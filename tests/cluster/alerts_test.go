@@ -57,8 +57,8 @@ func TestEachFaultFiresItsAlert(t *testing.T) {
 		strict.Fault{Kind: strict.FaultErrorCode, Code: "invalid_grant", Client: "demo-basic"},
 		strict.Fault{Kind: strict.FaultInvalidClient, Client: "demo-post"},
 	))
-	p.fires("GrantdAccountsNeedOwners", "GrantdFleetNeedsOwners", "GrantdIntegrationMisconfigured", "GrantdWebhooksStopped", "GrantdDiskNearlyFull")
-	c.checkStatus(nodes[1], []string{"misconfigured", "needs_reauth", "disk", "webhooks"})
+	p.fires("GrantdIncidentOpen", "GrantdAccountsNeedOwners", "GrantdFleetNeedsOwners", "GrantdIntegrationMisconfigured", "GrantdWebhooksStopped", "GrantdDiskNearlyFull")
+	c.checkStatus(nodes[1], []string{"misconfigured", "incident", "needs_reauth", "disk", "webhooks"})
 	p.checkQueries(dashboardQueries(t))
 
 	t.Log("an operator pauses an integration")
