@@ -109,7 +109,7 @@ func (o *operator) try(script string) (string, error) {
 	cmd := exec.CommandContext(ctx, "bash", "-c", prelude+script)
 	cmd.Dir, cmd.WaitDelay = o.dir, time.Second
 	cmd.Env = []string{
-		"PATH=" + o.k.dir + ":" + os.Getenv("PATH"), "HOME=" + o.dir, "KUBECONFIG=" + o.path("kubeconfig"), "COMMANDS=" + o.k.commands(o.namespace, ""), "GRANTD_ADDR=" + o.url(),
+		"PATH=" + filepath.Dir(o.k.grantd) + ":" + os.Getenv("PATH"), "HOME=" + o.dir, "KUBECONFIG=" + o.path("kubeconfig"), "COMMANDS=" + o.k.commands(o.namespace, ""), "GRANTD_ADDR=" + o.url(),
 	}
 	out, err := cmd.CombinedOutput()
 	return string(out), err

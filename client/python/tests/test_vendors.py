@@ -240,7 +240,10 @@ def test_boto3(grantd, tenant, serve, clock):
     with pytest.raises(ClientError, match="ExpiredToken"):
         s3.put_object(Bucket="bucket", Key="k", Body=b"three")
 
-    grantd.revoked(account=account.name, occurred_at=time.time() + 30)
+    # A notice counts only for an account that was connected some seconds before.
+    deadline = time.monotonic() + 60
+    while grantd.revoked(account=account.name, occurred_at=time.time())[0].result != "revoked":
+        assert time.monotonic() < deadline
     clock.now += 61
     with pytest.raises(NeedsReauthError):
         s3.put_object(Bucket="bucket", Key="k", Body=b"three")
