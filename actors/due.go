@@ -85,13 +85,13 @@ func (m due) apply(a *account) {
 	if !underWay {
 		a.shard.sys.counters.ScheduledLag.observe(m.late, m.own, now)
 	}
-	switch hostPause := a.shard.sys.limiter.HostPause(in, rec, now); {
+	switch ownPause := a.shard.sys.limiter.OwnPause(in, rec, now); {
 	case !a.exists || !rec.MayRefresh() || rec.NextRefreshAt.IsZero() || rec.NextRefreshAt.After(now):
 		finished(nil) // done meanwhile
 	case underWay:
 		finished(nil) // its outcome moves the entry
-	case !rec.Kind.Refreshes() && hostPause != nil:
-		finished(a.waitForHost(hostPause, now))
+	case !rec.Kind.Refreshes() && ownPause != nil:
+		finished(a.waitOutPause(ownPause, now))
 	case !rec.Kind.Refreshes():
 		a.verify(m.late, finished)
 	case rec.MayRecover() && a.job == nil && a.shard.sys.limiter.Probed(in, now):
@@ -113,8 +113,8 @@ func (m due) apply(a *account) {
 			return
 		}
 		finished(a.requireReauthWithoutRefreshToken(detailTokenExpired))
-	case a.job == nil && hostPause != nil:
-		finished(a.waitForHost(hostPause, now))
+	case a.job == nil && ownPause != nil:
+		finished(a.waitOutPause(ownPause, now))
 	default:
 		if err := a.begin(hold.Scheduled); pausesIntegration(err) {
 			a.shard.sched.refused(a.ref)
@@ -129,9 +129,9 @@ func pausesIntegration(err error) bool {
 	return errors.Is(err, model.ErrProviderUnavailable) || errors.Is(err, model.ErrMisconfigured)
 }
 
-// waitForHost moves the account's entry in the schedule past the pause of its own host. The scheduler itself
+// waitOutPause moves the account's entry in the schedule past the pause of its host or tenant. The scheduler itself
 // can pause only whole integrations.
-func (a *account) waitForHost(pause *model.Unavailable, now time.Time) error {
+func (a *account) waitOutPause(pause *model.Unavailable, now time.Time) error {
 	return a.reschedule(now.UTC().Add(pause.RetryAfter + rand.N(a.policy().BreakerMax)))
 }
 

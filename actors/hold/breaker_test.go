@@ -239,6 +239,24 @@ func TestTheSlowStartSpeedsUpAndIsRepeatedAfterAnInterruption(t *testing.T) {
 	})
 }
 
+func TestATenantThatHangsNeverFillsTheSlowStart(t *testing.T) {
+	onNode(t, func(t *testing.T, n *node) {
+		n.try(due("other"), hold.Scheduled, hold.Succeeded)
+		for range 50 {
+			n.enter(due("hangs"), hold.Scheduled)
+		}
+		for _, idle := range []time.Duration{0, time.Minute} { // The second begins another slow start.
+			a := due("other")
+			wait(idle)
+			r := n.enter(a, hold.Requested)
+			if len(r.decided) == 0 {
+				t.Errorf("after %v, another tenant waits", idle)
+			}
+			r.Done(hold.Succeeded, false)
+		}
+	})
+}
+
 func TestOnlyTheScheduleLetsACopyGoFirst(t *testing.T) {
 	onNode(t, func(t *testing.T, n *node) {
 		a, began := due("acme"), time.Now()

@@ -63,6 +63,7 @@ func (g *gate) restartIfInterrupted(c *candidate, now time.Time) {
 	}
 	if g.since = now.Round(0); g.score.successes > 0 && !g.score.tripped() {
 		g.restart()
+		g.inFlight = nil // Refreshes that hang could fill the smaller window.
 	}
 }
 

@@ -28,18 +28,6 @@ type hostCircuit struct {
 	first  model.Ref // the account that failed first
 }
 
-// HostPause says why no request of the account may be sent to its own host now. It returns nil if one may
-// be sent, and for an account that uses the integration's common host.
-func (l *Limiter) HostPause(in *registry.Integration, rec *model.Account, now time.Time) *model.Unavailable {
-	if len(rec.Variables) == 0 {
-		return nil
-	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	name, h := l.state(in).failingHost(in, rec)
-	return h.refusal(name, Request{Tenant: rec.Tenant}, now, l.policy)
-}
-
 // refusal says why no request to the host may queue now, or returns nil. h is nil for a host that works.
 func (h *hostCircuit) refusal(name string, r Request, now time.Time, p Policy) *model.Unavailable {
 	if h == nil {

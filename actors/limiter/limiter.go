@@ -136,13 +136,36 @@ func (l *Limiter) Accepts(in *registry.Integration, now time.Time) *model.Unavai
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s := l.state(in)
-	if why := s.refusal(in, Request{}, now, l.policy); why != nil {
+	if why := s.refusal(in, Request{Tenant: s.sparedTenant(now)}, now, l.policy); why != nil {
 		return why
 	}
 	if s.limiter != nil && float64(s.scheduled.length) >= max(1, queueSeconds*float64(s.limit)) {
 		return &model.Unavailable{Err: model.ErrOverloaded, Reason: "others wait already", RetryAfter: time.Second}
 	}
 	return nil
+}
+
+// OwnPause says why an account must wait although the schedule goes on for others: its host fails, or its
+// tenant does. It returns nil if there is no such reason.
+func (l *Limiter) OwnPause(in *registry.Integration, rec *model.Account, now time.Time) *model.Unavailable {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	s, r := l.state(in), Request{Tenant: rec.Tenant}
+	name, host := s.failingHost(in, rec)
+	if why := host.refusal(name, r, now, l.policy); why != nil || s.sparedTenant(now) == "" {
+		return why
+	}
+	return s.refusal(in, r, now, l.policy)
+}
+
+// sparedTenant returns a tenant that has worked lately and that the open circuit spares, or "".
+func (s *state) sparedTenant(now time.Time) string {
+	for _, w := range s.successes {
+		if s.spares(Request{Tenant: w.account.Tenant}) && now.Sub(w.at) <= successTTL {
+			return w.account.Tenant
+		}
+	}
+	return ""
 }
 
 // startAll tells permits that they have a place. Call it without the lock.

@@ -198,7 +198,7 @@ func TestOneTenantsTroublePausesNoOther(t *testing.T) {
 }
 
 // whyShut has as many requests of one tenant fail in a row as open the circuit, just
-// after another tenant's refresh has succeeded. It returns why others have to wait.
+// after another tenant's refresh has succeeded. It returns why the tenant's other accounts have to wait.
 func whyShut(t *testing.T, trouble func(i int) finding) *model.Unavailable {
 	t.Helper()
 	p := usual(10)
@@ -212,7 +212,10 @@ func whyShut(t *testing.T, trouble func(i int) finding) *model.Unavailable {
 		}
 		started.end(trouble(i))
 	}
-	return l.Accepts(in, time.Now())
+	if why := l.Accepts(in, time.Now()); why != nil {
+		t.Errorf("the schedule of the other tenant has to wait: %v", why)
+	}
+	return l.OwnPause(in, &model.Account{Ref: customer(99)}, time.Now())
 }
 
 // One customer's own trouble does not become everybody's by a single failure of the
