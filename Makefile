@@ -45,11 +45,11 @@ release: ## write programs, packages and container images to dist
 
 # The build cache then serves every clone, and programs lack only what debuggers need.
 TEST_GOFLAGS := -trimpath -ldflags=-w $(GOFLAGS)
-test: export GOFLAGS := $(TEST_GOFLAGS)
+help test: export GOFLAGS := $(TEST_GOFLAGS)
 test-%: export GOFLAGS := $(TEST_GOFLAGS)
 
 .PHONY: test
-test: test-go ## run the tests that need Go alone
+test: test-go ## run the tests that need Go alone; ONLY=TestName
 
 .PHONY: test-all
 test-all: deps ## install what is missing, and run all suites; test-rest leaves out those of make test

@@ -48,8 +48,11 @@ func run(names []string, only string, out io.Writer) error {
 	}
 	if only != "" {
 		tests = slices.DeleteFunc(tests, func(t test) bool { return t.name != only })
+		if len(tests) == 0 {
+			return fmt.Errorf("there is no test %s", only)
+		}
 		if chosen = narrow(chosen, tests); len(chosen) == 0 {
-			return fmt.Errorf("these suites have no test %s; make test-all ONLY=NAME looks in all suites", only)
+			return fmt.Errorf("that test is in another suite; run make test-%s ONLY=%s", tests[0].suite.name, only)
 		}
 	}
 	var reports []*report
