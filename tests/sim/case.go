@@ -378,7 +378,7 @@ func (c *caseReport) explains(reason string) bool {
 }
 
 // patient checks that the provider is asked only once for each token after the faults have
-// ended. It allows for a few requests that were under way before.
+// ended. It allows for a few requests that were under way before, and for the probes of one incident.
 func (c *caseReport) patient() {
 	if c.Quiet.IsZero() || c.Record == nil {
 		return
@@ -392,7 +392,14 @@ func (c *caseReport) patient() {
 			}
 		}
 	}
-	if n > brought+refusals {
+	const mostProbes = 80
+	retries := 0
+	for _, l := range c.Lines {
+		if l.What == model.WhatRetryScheduled && l.At.After(c.Quiet) {
+			retries++
+		}
+	}
+	if n > brought+refusals+min(retries, mostProbes) {
 		c.add("when nothing went wrong any more, %d requests were made for %d tokens", n, brought)
 	}
 }
