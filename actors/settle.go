@@ -330,6 +330,7 @@ func (s *settlement) failTerminally(rec *model.Account, f *model.Failure, attemp
 		reason = model.ReasonOldBackup
 	case mayBeSpent(rec, c.integration) && f.Sent && rec.Failures > 0 && (c.incident != "" || rec.AwaitsRetry()):
 		// A provider that fails, and also refuses unspent tokens, has not shown that this one is spent.
+		s.line(model.WhatOutcomeLost, reason, "an earlier refresh was sent and its answer never came; the refresh token may be spent, but can still be retried", attempt, c)
 	case mayBeSpent(rec, c.integration):
 		s.line(model.WhatOutcomeLost, reason, "an earlier refresh was sent and its answer never came; the refresh token is probably spent", attempt, c)
 		reason = model.ReasonOutcomeLost
