@@ -93,7 +93,7 @@ soak: sim chaos ## run for hours what is long by nature: many random lives, many
 
 .PHONY: pictures
 pictures: deps ## take the pictures of the dashboard and the component in docs again
-	GRANTD_PICTURES=$(CURDIR)/docs $(GO) test -count 1 -run 'TestPicturesOfTheManual$$|TestComponentInFrameworks$$' ./tests
+	GRANTD_PICTURES=$(CURDIR)/docs/pictures $(GO) test -count 1 -run 'TestPicturesOfTheManual$$|TestComponentInFrameworks$$' ./tests
 
 .PHONY: deps
 deps: ## install what make test-all needs

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Headers between grantd's proxy and its callers, see docs/proxy-reference.md.
+// Headers between grantd's proxy and its callers, see docs/reference/proxy-reference.md.
 const (
 	headerBaseURL = "Grantd-Base-Url"
 	headerError   = "Grantd-Error"

@@ -5,5 +5,5 @@ import "embed"
 
 // Files has the pages and their pictures. README.md is the index.
 //
-//go:embed *.md *.png *.svg decisions/*.md
+//go:embed README.md architecture.md monitoring.md */*.md pictures
 var Files embed.FS

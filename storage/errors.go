@@ -38,7 +38,7 @@ var errNoAccount = fmt.Errorf("%w: %w", model.ErrNotFound, ErrNotFound)
 
 // KeepData ends the messages about stored data that cannot be read. They must not advise to empty a
 // data directory: it may hold the only copy of all grants, and nothing in it may be damaged.
-const KeepData = "delete nothing; docs/operations.md says what to do when data cannot be read"
+const KeepData = "delete nothing; docs/operate/operations.md says what to do when data cannot be read"
 
 // damaged returns the error for a stored value that cannot be read.
 func damaged(what string, err error) error {

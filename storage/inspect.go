@@ -37,7 +37,7 @@ func damageError(fsys vfs.FS, dir string, found ...Damage) error {
 	if more := len(found) - named; more > 0 {
 		files = append(files, fmt.Sprintf("and %d more", more))
 	}
-	return fmt.Errorf("%w: in %s, %s. Delete nothing. If other nodes have the data, replace this node. Otherwise try `grantd restore %s --data NEW` (add --kek if seal.kek is set): it copies what can be read to a new directory, unless the cluster's settings are lost, too, and then only a backup helps; see \"Salvage a damaged data directory\" in docs/backup.md",
+	return fmt.Errorf("%w: in %s, %s. Delete nothing. If other nodes have the data, replace this node. Otherwise try `grantd restore %s --data NEW` (add --kek if seal.kek is set): it copies what can be read to a new directory, unless the cluster's settings are lost, too, and then only a backup helps; see \"Salvage a damaged data directory\" in docs/operate/backup.md",
 		ErrCorrupt, dir, strings.Join(files, "; "), fsys.PathDir(dir))
 }
 

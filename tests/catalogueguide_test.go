@@ -20,7 +20,7 @@ import (
 	"time"
 )
 
-// guideExample is one of the imaginary APIs in docs/catalogue.md.
+// guideExample is one of the imaginary APIs in docs/connect/catalogue.md.
 type guideExample struct {
 	form     url.Values // what the customer enters on the link's page
 	callback string     // what the provider adds to its callback
@@ -28,7 +28,7 @@ type guideExample struct {
 	name     string     // the account's name
 }
 
-// guideAPIs plays the APIs of docs/catalogue.md, as the text of that page describes them. The first
+// guideAPIs plays the APIs of docs/connect/catalogue.md, as the text of that page describes them. The first
 // segment of a path is the host that the page names.
 func guideAPIs(w http.ResponseWriter, r *http.Request) {
 	var login struct {
@@ -85,7 +85,7 @@ func guideAPIs(w http.ResponseWriter, r *http.Request) {
 	_, _ = io.WriteString(w, answer)
 }
 
-// TestEntriesOfTheCatalogueGuideConnect follows docs/catalogue.md. It saves each entry of the page as
+// TestEntriesOfTheCatalogueGuideConnect follows docs/connect/catalogue.md. It saves each entry of the page as
 // a file, runs the commands that the page shows for the entry, opens the link as a customer would,
 // and calls the API. Only the hosts are replaced.
 func TestEntriesOfTheCatalogueGuideConnect(t *testing.T) {
@@ -101,7 +101,7 @@ func TestEntriesOfTheCatalogueGuideConnect(t *testing.T) {
 	}
 	apis := httptest.NewServer(http.HandlerFunc(guideAPIs))
 	t.Cleanup(apis.Close)
-	page, err := os.ReadFile("../docs/catalogue.md")
+	page, err := os.ReadFile("../docs/connect/catalogue.md")
 	mustDo(t, err)
 
 	folder, commands := t.TempDir(), map[string]string{}

@@ -19,7 +19,7 @@ import (
 )
 
 // productPage is a page of a product, on another origin than the node. A policy allows it only
-// what docs/component.md names.
+// what docs/connect/component.md names.
 var productPage = template.Must(template.New("").Parse(`<!doctype html>
 <html lang="en"><meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark"><title>Product</title>
 <script type="module" src="{{.Node}}/connections.js"></script>

@@ -35,7 +35,7 @@ import (
 //   - A block that is fenced as "sh by-hand" is not run. It needs what a test cannot
 //     provide.
 //
-// tests/kubernetes runs the blocks of docs/kubernetes.md, which are fenced as "sh kubernetes".
+// tests/kubernetes runs the blocks of docs/operate/kubernetes.md, which are fenced as "sh kubernetes".
 //
 // The test replaces "go run ./cmd/grantd", "go build -o bin/grantd ./cmd/grantd" and the
 // default addresses with its own binary and addresses. Programs in scripts/ are those of
@@ -192,7 +192,7 @@ func TestConfigurationsInTheDocumentsAreRight(t *testing.T) {
 func TestShellCommandsInTheDocumentsAreFencedAsSh(t *testing.T) {
 	for _, name := range documents(t) {
 		for _, b := range fenced(read(t, name)) {
-			if slices.Contains([]string{"bash", "shell", "console", "zsh", "shell-session"}, b.info) || strings.HasPrefix(b.info, "sh ") && b.info != "sh by-hand" && (b.info != "sh kubernetes" || name != "docs/kubernetes.md") {
+			if slices.Contains([]string{"bash", "shell", "console", "zsh", "shell-session"}, b.info) || strings.HasPrefix(b.info, "sh ") && b.info != "sh by-hand" && (b.info != "sh kubernetes" || name != "docs/operate/kubernetes.md") {
 				t.Errorf("%s:%d: a block is fenced as %q; write sh, so that a test runs it, or text", name, b.line, b.info)
 			}
 		}

@@ -17,16 +17,16 @@ import (
 	"github.com/grantd/grantd/tests/process"
 )
 
-// gateway starts nginx with the configuration from docs/gateway.md, once for each API, and returns
+// gateway starts nginx with the configuration from docs/use/gateway.md, once for each API, and returns
 // its addresses. It trusts the certificates in roots.
 func (p *proxied) gateway(roots string, apis ...string) []string {
 	p.t.Helper()
-	page, err := os.ReadFile("../docs/gateway.md")
+	page, err := os.ReadFile("../docs/use/gateway.md")
 	mustDo(p.t, err)
 	_, sample, _ := strings.Cut(string(page), "```nginx\n")
 	sample, _, found := strings.Cut(sample, "```")
 	if !found {
-		p.t.Fatal("docs/gateway.md has no configuration for nginx")
+		p.t.Fatal("docs/use/gateway.md has no configuration for nginx")
 	}
 	var addrs []string
 	var servers strings.Builder

@@ -32,7 +32,7 @@ func TestNodeServesItsManual(t *testing.T) {
 		return res.StatusCode, string(b)
 	}
 	status, index := get("/llms.txt")
-	if status != http.StatusOK || !strings.HasPrefix(index, "# grantd\n\n> grantd ") || !strings.Contains(index, "(/docs/backup.md)") {
+	if status != http.StatusOK || !strings.HasPrefix(index, "# grantd\n\n> grantd ") || !strings.Contains(index, "(/docs/operate/backup.md)") {
 		t.Fatalf("/llms.txt: %d\n%s", status, index)
 	}
 	for _, m := range regexp.MustCompile(`\]\(([^)#]+)`).FindAllStringSubmatch(index, -1) {
@@ -44,7 +44,7 @@ func TestNodeServesItsManual(t *testing.T) {
 		}
 	}
 	for path, want := range map[string]int{
-		"/docs/": http.StatusOK, "/docs/dashboard.png": http.StatusOK, "/docs/concepts.svg": http.StatusOK,
+		"/docs/": http.StatusOK, "/docs/pictures/dashboard.png": http.StatusOK, "/docs/pictures/concepts.svg": http.StatusOK,
 		"/docs/none.md": http.StatusNotFound, "/docs/decisions": http.StatusNotFound, "/docs/docs.go": http.StatusNotFound, "/docs/..%2FREADME.md": http.StatusNotFound,
 	} {
 		if status, _ := get(path); status != want {

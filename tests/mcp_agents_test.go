@@ -258,7 +258,7 @@ func (w *agentWorld) httpCallers(t *testing.T, _ *agentProcess) {
 
 func (w *agentWorld) agentOfTheManual(t *testing.T, _ *agentProcess) {
 	mustDo(t, process.DependsOn("../client/typescript/src"))
-	page, err := os.ReadFile("../docs/mcp.md")
+	page, err := os.ReadFile("../docs/use/mcp.md")
 	mustDo(t, err)
 	blocks := slices.DeleteFunc(fenced(string(page)), func(b block) bool { return b.info != "js" })
 	if len(blocks) != 1 || strings.Count(blocks[0].text, "\n") > 20 {

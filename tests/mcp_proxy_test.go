@@ -92,7 +92,7 @@ func (g *mcpGate) endTokens(all bool) {
 	}
 }
 
-// proxiedMCP is a node with an account of an MCP server. People connect it as docs/mcp.md
+// proxiedMCP is a node with an account of an MCP server. People connect it as docs/use/mcp.md
 // says.
 type proxiedMCP struct {
 	*mcpWorld

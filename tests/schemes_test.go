@@ -28,7 +28,7 @@ import (
 	"github.com/grantd/grantd/wire"
 )
 
-// products is a node with the entries for real products that docs/catalogue.md shows, and a customer's
+// products is a node with the entries for real products that docs/connect/catalogue.md shows, and a customer's
 // server with TLS that the node trusts.
 type products struct {
 	*customer
@@ -41,7 +41,7 @@ func startProducts(t *testing.T, server http.Handler) *products {
 	t.Cleanup(front.Close)
 	authority := filepath.Join(t.TempDir(), "ca.pem")
 	mustDo(t, os.WriteFile(authority, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: front.Certificate().Raw}), 0o600))
-	page, err := os.ReadFile("../docs/catalogue.md")
+	page, err := os.ReadFile("../docs/connect/catalogue.md")
 	mustDo(t, err)
 	entries := t.TempDir()
 	for _, b := range fenced(string(page)) {

@@ -1,4 +1,4 @@
-// The types of <grantd-connections>, also in React and Vue. docs/component.md of grantd explains
+// The types of <grantd-connections>, also in React and Vue. docs/connect/component.md of grantd explains
 // attributes and events.
 
 /** The detail of grantd-change. */

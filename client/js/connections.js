@@ -33,7 +33,7 @@ const TEXTS = {
   failed: 'This does not work at the moment.|Das geht im Moment nicht.|No funciona en este momento.|Cela ne fonctionne pas pour le moment.|Al momento non funziona.|現在は利用できません。|Dat gaat nu niet.|To w tej chwili nie działa.|De momento não funciona.|Det fungerar inte just nu.',
 }
 
-// The parts and the properties --grantd-* are a public interface, which docs/component.md lists.
+// The parts and the properties --grantd-* are a public interface, which docs/connect/component.md lists.
 const STYLE = `
 :host { display: block; overflow-wrap: anywhere }
 :host([hidden]), [hidden], :host([alert]:not([alert=false])) :is(.search, .no-match, .heading, .connected, .available) { display: none !important }

@@ -8,7 +8,7 @@ fullnameOverride: ""
 commonLabels: {} # of all objects and pods
 
 # The number of nodes. With 3 or more, one can be lost at any time. Before you lower it, remove the last
-# nodes from the cluster: see docs/kubernetes.md.
+# nodes from the cluster: see docs/operate/kubernetes.md.
 replicas: 3
 
 # The names of nodes that are not called like their pods, such as {grantd-1: grantd-1b}. A pod needs this
@@ -39,12 +39,12 @@ tls:
 
 signIn:
   # A secret whose entry client-secret has the secret of the OAuth client with which people sign in to the
-  # dashboard. The other settings go into config.signin: see docs/sign-in.md.
+  # dashboard. The other settings go into config.signin: see docs/operate/sign-in.md.
   secretName: ""
 
 restore:
   # For a new installation that starts from a backup: s3://BUCKET/PREFIX, the path of a file in
-  # extraVolumeMounts, or "upload" for a file that you send with kubectl. See docs/kubernetes.md.
+  # extraVolumeMounts, or "upload" for a file that you send with kubectl. See docs/operate/kubernetes.md.
   from: ""
 
 # The key-encryption key: the URI of a key in AWS KMS, Google Cloud KMS or Vault. Empty: the setup job
@@ -74,7 +74,7 @@ setup:
   tolerations: []
   affinity: {}
 
-# Kubernetes does not let an upgrade change these. docs/kubernetes.md says how to grow the volumes.
+# Kubernetes does not let an upgrade change these. docs/operate/kubernetes.md says how to grow the volumes.
 persistence:
   size: 10Gi
   storageClassName: null # null or "": the default class; "-": no class, for volumes that you have made

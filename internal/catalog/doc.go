@@ -4,7 +4,7 @@
 //
 // Each provider has an entry, a YAML file in the folder providers. The files are part of the
 // program and are checked when they are loaded. To add a provider, add a file;
-// docs/catalogue-fields.md describes the fields.
+// docs/generated/catalogue-fields.md describes the fields.
 //
 // The package only reads files. Packages oauth and apiauth act on the entries, and package
 // registry combines an entry with the overrides of an integration.

@@ -14,9 +14,9 @@ import (
 	"github.com/grantd/grantd/tests/lists"
 )
 
-var update = flag.Bool("update", false, "write docs/providers.md anew")
+var update = flag.Bool("update", false, "write docs/generated/providers.md anew")
 
-const listFile = "../../docs/providers.md"
+const listFile = "../../docs/generated/providers.md"
 
 func TestListOfProvidersInTheDocumentsIsTheCatalogues(t *testing.T) {
 	want := providersDocument(builtIn(t))
@@ -30,8 +30,8 @@ func TestListOfProvidersInTheDocumentsIsTheCatalogues(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(got, want) {
-		lists.Same(t, "docs/providers.md", strings.Split(string(got), "\n"), strings.Split(string(want), "\n"))
-		t.Errorf("docs/providers.md is not what the catalogue says; run: go test ./internal/catalog -run %s -update", t.Name())
+		lists.Same(t, "docs/generated/providers.md", strings.Split(string(got), "\n"), strings.Split(string(want), "\n"))
+		t.Errorf("docs/generated/providers.md is not what the catalogue says; run: go test ./internal/catalog -run %s -update", t.Name())
 	}
 }
 
@@ -62,14 +62,14 @@ func providersDocument(list []Provider) []byte {
 		strings.Join(oneSource, ", "), usesDocument(oauth), strings.Join(untested, ", "), usesDocument(keys))
 }
 
-// providersPage is the text of docs/providers.md, with ~ in place of a backtick.
+// providersPage is the text of docs/generated/providers.md, with ~ in place of a backtick.
 const providersPage = `# Providers
 
 grantd's catalogue has %d entries. At %d of them a person [consents with OAuth](#oauth), and at %d the customer [enters an API key or a password](#api-keys-and-passwords). The lists below give each provider's name, followed by the id that you pass to ~grantd integrations put --provider~.
 
 The entries were written from the providers' documentation and from public code. **No entry has been run against its provider**, so try yours with a test account before your customers use it. ~grantd providers show ID~ prints what grantd knows about a provider, and what the provider requires of you.
 
-If a provider is missing, or its entry is wrong, you can [write or correct an entry yourself](catalogue.md).
+If a provider is missing, or its entry is wrong, you can [write or correct an entry yourself](../connect/catalogue.md).
 
 ## How far an entry is proved
 
@@ -78,23 +78,23 @@ If a provider is missing, or its entry is wrong, you can [write or correct an en
 | proof | meaning | entries |
 |---|---|---|
 | ~emulator~ | Besides reading published answers, the entry connects to the npm package ~emulate~ 0.12.2. That is another project's imitation of the provider. The test adapts the addresses, and for Google how the client secret is sent. | %s |
-| ~answers~ | A test plays [published answers](../internal/catalog/answers) of the provider through the entry. Their number varies, and each names its source and what was assumed. | %s |
+| ~answers~ | A test plays [published answers](../../internal/catalog/answers) of the provider through the entry. Their number varies, and each names its source and what was assumed. | %s |
 | ~documents~ | The entry follows documents and public code. | all others |
 
-You can [contribute the answers that you see](checking-an-integration.md#contribute-what-the-provider-answered).
+You can [contribute the answers that you see](../connect/checking-an-integration.md#contribute-what-the-provider-answered).
 
 The following entries are based on a single source, so they are more likely to be wrong: %s.
 
 ## OAuth
 
-To connect an account at one of these providers, follow [the guide to OAuth](connect.md). Three entries are apps that a customer installs: ~github-app-installation~, ~microsoft-administrator~ and ~sentry-installation~. For those, follow [the guide to installed apps](connect-apps.md).
+To connect an account at one of these providers, follow [the guide to OAuth](../connect/connect.md). Three entries are apps that a customer installs: ~github-app-installation~, ~microsoft-administrator~ and ~sentry-installation~. For those, follow [the guide to installed apps](../connect/connect-apps.md).
 
 At Slack, ~slack~ connects a workspace's bot, and ~slack-user~ acts as the person who consents. To have both tokens, create an integration for each. If your Slack app rotates tokens, grantd revokes the account's refresh token and its current access token. Earlier access tokens may work until they expire, and the app stays installed.
 
 %s
 ## API keys and passwords
 
-At these providers, the customer enters an API key, a password or their own OAuth client into a form. [The guide to API keys](connect-keys.md) shows how to connect such an account. Amazon Web Services has [a guide of its own](connect-apps.md#an-aws-role).
+At these providers, the customer enters an API key, a password or their own OAuth client into a form. [The guide to API keys](../connect/connect-keys.md) shows how to connect such an account. Amazon Web Services has [a guide of its own](../connect/connect-apps.md#an-aws-role).
 
 grantd tests what the customer enters before it saves it. For the following entries it knows no API call that tells a wrong key from a good one, so it saves their keys untested: %s.
 

@@ -84,7 +84,7 @@ func (p *problems) unknown(field string, known []string) {
 	} else if best := nearest.Name(field, known); best != "" {
 		p.add(shorten(field), "unknown field; did you mean %s?", best)
 	} else {
-		p.add(shorten(field), "unknown field; docs/catalogue-fields.md lists all fields")
+		p.add(shorten(field), "unknown field; docs/generated/catalogue-fields.md lists all fields")
 	}
 }
 

@@ -116,7 +116,7 @@ func decode(raw json.RawMessage, at any) error {
 	}
 	reflect.ValueOf(at).Elem().SetZero()
 	if decodeStrictly(raw, at) != nil {
-		return errors.New("has the wrong form or an unknown member; docs/catalogue-fields.md describes the field")
+		return errors.New("has the wrong form or an unknown member; docs/generated/catalogue-fields.md describes the field")
 	}
 	return nil
 }

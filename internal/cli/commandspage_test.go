@@ -8,10 +8,10 @@ import (
 	"testing"
 )
 
-// TestThePageListsEveryCommand compares docs/commands.md with the table of commands. To write the page
+// TestThePageListsEveryCommand compares docs/generated/commands.md with the table of commands. To write the page
 // again: go test ./internal/cli -run TestThePageListsEveryCommand -update
 func TestThePageListsEveryCommand(t *testing.T) {
-	const page = "../../docs/commands.md"
+	const page = "../../docs/generated/commands.md"
 	want := commandsPage()
 	if *update {
 		if err := os.WriteFile(page, []byte(want), 0o644); err != nil {

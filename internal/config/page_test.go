@@ -11,12 +11,12 @@ import (
 	"github.com/grantd/grantd/tests/lists"
 )
 
-var update = flag.Bool("update", false, "write the table of docs/configuration.md")
+var update = flag.Bool("update", false, "write the table of docs/generated/configuration.md")
 
 // TestThePageListsEveryKey compares the page's table with the keys. To write the table
 // again: go test ./internal/config -run TestThePageListsEveryKey -update
 func TestThePageListsEveryKey(t *testing.T) {
-	const page, from, to = "../../docs/configuration.md", "## Settings\n", "## "
+	const page, from, to = "../../docs/generated/configuration.md", "## Settings\n", "## "
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)

@@ -1,5 +1,5 @@
 // Package devcontrols is what grantd dev --test adds to a node, so that an application's tests can connect
-// accounts, and make their tokens expire, their grants be revoked, or a service fail. docs/test-controls.md
+// accounts, and make their tokens expire, their grants be revoked, or a service fail. docs/reference/test-controls.md
 // describes it for users.
 //
 // A [Rig] is outside the node. It uses the node's HTTP API as any application does, so the node has no

@@ -53,7 +53,7 @@ type LifetimeReading struct {
 // never change.
 type Class uint8
 
-// The classes; docs/refresh.md says what is done about each.
+// The classes; docs/reference/refresh.md says what is done about each.
 const (
 	// Transient: the grant is fine, try again later.
 	Transient Class = 1

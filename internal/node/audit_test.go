@@ -9,7 +9,7 @@ import (
 	"github.com/grantd/grantd/internal/node/nodetest"
 )
 
-// lostAtMost is what a node that dies loses of the audit log, as docs/audit.md says.
+// lostAtMost is what a node that dies loses of the audit log, as docs/operate/audit.md says.
 const lostAtMost = time.Second
 
 // TestAuditLogOutlivesItsWriter kills a node of three while callers take tokens from it. All that

@@ -23,13 +23,13 @@ import (
 	"github.com/grantd/grantd/internal/node"
 )
 
-var update = flag.Bool("update", false, "write docs/metrics.md")
+var update = flag.Bool("update", false, "write docs/generated/metrics.md")
 
 const metricsIntro = `<!-- Generated from the metrics' descriptions by: go test ./internal/node -run TestThePageListsEveryMetric -update -->
 
 # Metrics
 
-Every node serves these metrics at ~/metrics~, along with the usual ~go_~ and ~process_~ metrics of a Go program. [Monitoring](monitoring.md) shows how to collect them, and which of them to watch.
+Every node serves these metrics at ~/metrics~, along with the usual ~go_~ and ~process_~ metrics of a Go program. [Monitoring](../monitoring.md) shows how to collect them, and which of them to watch.
 
 - A metric whose name ends in ~_total~ is a counter, which starts at 0 when the node starts. Histograms are described as such. All other metrics are gauges.
 - Each node reports only its own work. To count the accounts, shards or deliveries of a cluster, sum over all nodes.
@@ -41,10 +41,10 @@ Every node serves these metrics at ~/metrics~, along with the usual ~go_~ and ~p
 |---|---|---|
 `
 
-// TestThePageListsEveryMetric compares docs/metrics.md with the metrics of a node that uses every
+// TestThePageListsEveryMetric compares docs/generated/metrics.md with the metrics of a node that uses every
 // optional part. To write the page again: go test ./internal/node -run TestThePageListsEveryMetric -update
 func TestThePageListsEveryMetric(t *testing.T) {
-	const page = "../../docs/metrics.md"
+	const page = "../../docs/generated/metrics.md"
 	want := strings.ReplaceAll(metricsIntro, "~", "`") + metricsTable(t, node.Metrics(startWithEveryPart(t)))
 	if *update {
 		if err := os.WriteFile(page, []byte(want), 0o644); err != nil {

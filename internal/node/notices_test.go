@@ -71,7 +71,7 @@ func apiAt(t *testing.T, core *node.Core, key access.Key) *client.Client {
 }
 
 // TestNoticesOfProvidersFindTheirAccounts connects accounts with the built-in entries, and sends the notices
-// of docs/revocation-notices.md to a cluster.
+// of docs/use/revocation-notices.md to a cluster.
 func TestNoticesOfProvidersFindTheirAccounts(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 func (c *cluster) practiseAsDocumented() {
 	t, n := c.t, c.nodes[0]
 	t.Helper()
-	page, err := os.ReadFile("../../docs/backup.md")
+	page, err := os.ReadFile("../../docs/operate/backup.md")
 	must(t, err)
 	_, section, _ := strings.Cut(string(page), "\n## Practise a restore\n")
 	section, _, _ = strings.Cut(section, "\n## ")

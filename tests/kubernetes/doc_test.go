@@ -1,4 +1,4 @@
-// Package kubernetes tests the Helm chart and docs/kubernetes.md with Helm, the API server and the
+// Package kubernetes tests the Helm chart and docs/operate/kubernetes.md with Helm, the API server and the
 // controllers of Kubernetes. In place of a kubelet and a container engine, the tests run the program of each
 // container in a mount namespace, with the files, the environment and the user that its pod asks for.
 //

@@ -22,10 +22,10 @@ import (
 	"github.com/grantd/grantd/wire"
 )
 
-// pageBlocks returns the blocks of docs/kubernetes.md that have a fence, by their headings.
+// pageBlocks returns the blocks of docs/operate/kubernetes.md that have a fence, by their headings.
 func pageBlocks(t *testing.T, fence string) map[string][]string {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/kubernetes.md")
+	page, err := os.ReadFile("../../docs/operate/kubernetes.md")
 	must(t, err)
 	blocks, heading := map[string][]string{}, ""
 	for _, m := range regexp.MustCompile("(?ms)^#+ ([^\n]*)$|^ *```([^\n]*)\n(.*?)^ *```$").FindAllStringSubmatch(string(page), -1) {

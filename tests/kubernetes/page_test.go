@@ -62,7 +62,7 @@ func TestOnePodWithIPv6AndTLS(t *testing.T) {
 	o.run("kubectl delete pvc data-grantd-1; helm upgrade --install" + again)
 }
 
-// TestEveryCommandOfThePage follows docs/kubernetes.md through the life of a release, and makes the
+// TestEveryCommandOfThePage follows docs/operate/kubernetes.md through the life of a release, and makes the
 // mistakes that the chart must refuse.
 func TestEveryCommandOfThePage(t *testing.T) {
 	onlyLong(t)

@@ -1,4 +1,4 @@
-// Runs the agent of docs/mcp.md with a scripted model, and prints its answers in JSON.
+// Runs the agent of docs/use/mcp.md with a scripted model, and prints its answers in JSON.
 //
 // Standard input has the source of the agent (code), its environment (env), who asks (user), and a URL (person).
 // A POST of a link to that URL has the person consent, and returns the code that the application must confirm.

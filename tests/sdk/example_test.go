@@ -22,7 +22,7 @@ func TestTypeScriptExampleInABrowser(t *testing.T) {
 }
 
 // exampleInABrowser starts grantd dev and an example application, and takes the steps of
-// docs/tutorial.md with them.
+// docs/start/tutorial.md with them.
 func exampleInABrowser(t *testing.T, app *exec.Cmd) {
 	t.Helper()
 	chromium := browser.Find(t, "../browser")
@@ -76,7 +76,7 @@ func startUntil(t *testing.T, cmd *exec.Cmd, text string) {
 // The tutorial shows each file of the example, in a block whose first line names it. It shows main.ts
 // as it grows, so its earlier blocks may lack lines.
 func TestTutorialBuildsTheExample(t *testing.T) {
-	tutorial, err := os.ReadFile(filepath.Join(root, "docs/tutorial.md"))
+	tutorial, err := os.ReadFile(filepath.Join(root, "docs/start/tutorial.md"))
 	must(t, err)
 	shown := map[string][]string{}
 	for _, block := range regexp.MustCompile("(?s)```ts\n// (\\S+)\n(.*?)```").FindAllStringSubmatch(string(tutorial), -1) {

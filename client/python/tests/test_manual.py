@@ -21,12 +21,12 @@ def run_blocks(page):
 
 def test_the_page_about_python(grantd_dev, capsys):
     grantd_dev.connect("acme/crm")
-    run_blocks("python.md")
+    run_blocks("use/python.md")
     assert "acme/crm active" in capsys.readouterr().out
 
 
 def test_the_page_about_testing(dev):
-    [test] = [value for name, value in run_blocks("testing.md").items() if name.startswith("test_")]
+    [test] = [value for name, value in run_blocks("use/testing.md").items() if name.startswith("test_")]
     test(dev)
 
 

@@ -1822,7 +1822,7 @@ export type NewMintedKey = {
   mcp_tools?: Array<string>
 }
 
-/** A catalogue entry to store. It has the same fields as an entry in a file, which docs/catalogue-fields.md lists. With `extends`, it inherits the fields that it does not set from the named entry, and `null` removes an inherited field. Without `extends`, it needs a `name`. Unless it has `connect_by: values`, it also needs `token_url` or `issuer`. */
+/** A catalogue entry to store. It has the same fields as an entry in a file, which docs/generated/catalogue-fields.md lists. With `extends`, it inherits the fields that it does not set from the named entry, and `null` removes an inherited field. Without `extends`, it needs a `name`. Unless it has `connect_by: values`, it also needs `token_url` or `issuer`. */
 export type NewProvider = Record<string, unknown>
 
 /** A request to revoke many grants. Its fields `tenant` and `integration` are the *selection*, which says whose grants to revoke. Without them, the request selects all accounts. The fields `again`, `after` and `once` decide whether a repeated request revokes the grants of customers who have reconnected. Normally, send `again: false` for the first leak, and `after` for each later one. Without any of the three fields, grantd starts a new revocation unless one with the same selection is under way. */

@@ -120,7 +120,7 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
     "tls" (dict "ca" "/etc/grantd/cluster/ca.pem")) }}
 {{- if (.Values.signIn).secretName }}
 {{- if not (dig "signin" "issuer" "" (.Values.config | default dict)) }}
-{{- fail "signIn.secretName is set, but config.signin.issuer is not: see docs/sign-in.md" }}
+{{- fail "signIn.secretName is set, but config.signin.issuer is not: see docs/operate/sign-in.md" }}
 {{- end }}
 {{- $_ := set $made "signin" (dict "client_secret_file" "/etc/grantd/signin/client-secret") }}
 {{- end }}

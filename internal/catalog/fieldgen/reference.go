@@ -8,7 +8,7 @@ import (
 
 const referenceIntroduction = `# Fields of the catalogue
 
-This page describes every field of an entry in the catalogue of providers. [The catalogue](catalogue.md) explains how to correct or add an entry, with examples.
+This page describes every field of an entry in the catalogue of providers. [The catalogue](../connect/catalogue.md) explains how to correct or add an entry, with examples.
 
 An entry needs only the fields in which its provider differs from the defaults. If a field has no default and you leave it out, grantd does without that feature. For example, it revokes no grants at a provider that has no revocation endpoint.
 

@@ -102,7 +102,7 @@ func (s *PodSecret) checkKeys(r Release, found installation) error {
 			"Put the secret back from your copy, and restart no pod until then, because running pods may still have the keys. " +
 			"To begin again without any data, uninstall the release and delete its volume claims"
 	case slices.Equal(missing, []string{adminKey}):
-		advice = `The data do not depend on the admin key. Put it back from your copy, or write a new one as "Change the admin key" in docs/kubernetes.md says`
+		advice = `The data do not depend on the admin key. Put it back from your copy, or write a new one as "Change the admin key" in docs/operate/kubernetes.md says`
 	default:
 		advice = "Nodes with a new gossip key or authority could not talk to those that run. " +
 			"Put the secret back from your copy, and restart no pod until then"

@@ -114,7 +114,7 @@ func checkQuorum(f *Facts) []Finding {
 	}
 	// A node that is too slow to answer looks like one that is gone. A restore would give up its data.
 	do := "look whether the nodes that are away still run: start those that are stopped, and give the others processor time, a disk that answers and a connection; " +
-		"grantd cannot tell whether their data is lost, for which case see docs/clusters.md"
+		"grantd cannot tell whether their data is lost, for which case see docs/operate/clusters.md"
 	if len(f.Away) == 0 {
 		do = "no node is known to be away: look whether nodes lack processor time, a disk that answers or a connection to each other; an election usually takes seconds"
 	}
@@ -140,7 +140,7 @@ func checkVersions(f *Facts) (all []Finding) {
 	for _, node := range f.Downgraded {
 		all = append(all, Finding{
 			Check: "version", Text: fmt.Sprintf("node %s has gone back to an earlier version, and cannot serve accounts that need a later one", node),
-			Do: "upgrade it again, and change no key before that; docs/upgrading.md says which accounts are affected",
+			Do: "upgrade it again, and change no key before that; docs/operate/upgrading.md says which accounts are affected",
 		})
 	}
 	return all

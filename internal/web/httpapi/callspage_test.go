@@ -16,15 +16,15 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 )
 
-var update = flag.Bool("update", false, "write docs/http-calls.md from openapi.json")
+var update = flag.Bool("update", false, "write docs/generated/http-calls.md from openapi.json")
 
-const callsPageFile = "../../../docs/http-calls.md"
+const callsPageFile = "../../../docs/generated/http-calls.md"
 
 const callsPageHead = `# HTTP calls
 
 <!-- Generated from internal/web/httpapi/openapi.json by: go test ./internal/web/httpapi -run TestCallsPage -update -->
 
-This page lists every call of grantd's HTTP API, and then the [objects](#objects) in their requests and answers. It leaves out the objects that occur only in answers to the calls for operators. [HTTP API](http-api.md) explains API keys, errors and paging. An *operator key* is a key with the permission ` + "`admin`" + ` for all tenants, integrations and accounts.
+This page lists every call of grantd's HTTP API, and then the [objects](#objects) in their requests and answers. It leaves out the objects that occur only in answers to the calls for operators. [HTTP API](../reference/http-api.md) explains API keys, errors and paging. An *operator key* is a key with the permission ` + "`admin`" + ` for all tenants, integrations and accounts.
 
 Each node serves the source of this page at ` + "`/openapi.json`" + `. That document also describes the answers to the calls for operators.
 `
@@ -69,7 +69,7 @@ func operations(t *testing.T, doc *openapi3.T, text []byte) (all []operation) {
 	return all
 }
 
-// callsPage writes docs/http-calls.md.
+// callsPage writes docs/generated/http-calls.md.
 type callsPage struct {
 	strings.Builder
 	doc     *openapi3.T
@@ -121,7 +121,7 @@ func (p *callsPage) writeCall(o operation) {
 	}
 	answers := o.Responses.Map()
 	for _, status := range slices.Sorted(maps.Keys(answers)) {
-		if r := answers[status]; r.Ref == "" { // the shared ones are the errors, which docs/http-api.md explains
+		if r := answers[status]; r.Ref == "" { // the shared ones are the errors, which docs/reference/http-api.md explains
 			label := "Answer " + status
 			if status == "default" && o.path == "" {
 				label = "Any other answer"
@@ -216,7 +216,7 @@ func (p *callsPage) writeFields(s *openapi3.Schema, source []byte) {
 		}
 		meaning := field.Value.Description
 		if name == "what" { // its description is a long list of values
-			meaning = "What happened; see [History](http-api.md#history)."
+			meaning = "What happened; see [History](../reference/http-api.md#history)."
 		} else if field.Ref != "" && !field.Value.Type.Includes("string") {
 			meaning, _, _ = strings.Cut(meaning, ". ") // the object's own section has the rest
 			meaning = strings.TrimSuffix(meaning, ".") + "."
@@ -246,6 +246,6 @@ func TestCallsPageIsUpToDate(t *testing.T) {
 		}
 	}
 	if page, err := os.ReadFile(callsPageFile); err != nil || string(page) != p.String() {
-		t.Errorf("docs/http-calls.md differs from openapi.json; run this test with -update: %v", err)
+		t.Errorf("docs/generated/http-calls.md differs from openapi.json; run this test with -update: %v", err)
 	}
 }

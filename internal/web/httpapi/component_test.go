@@ -10,7 +10,7 @@ import (
 	"github.com/grantd/grantd/client/js"
 )
 
-// TestComponentStaysSmall holds what docs/component.md promises.
+// TestComponentStaysSmall holds what docs/connect/component.md promises.
 func TestComponentStaysSmall(t *testing.T) {
 	w := newWorld(t)
 	get := func(header ...string) (*http.Response, []byte) {

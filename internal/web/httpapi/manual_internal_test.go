@@ -26,7 +26,7 @@ Read these first.
 
 ## Guides
 
-- [Install](/docs/install.md): Install it.
+- [Install](/docs/operate/install.md): Install it.
 - [Decisions](/docs/decisions/README.md#list)
 `
 	if got := llmsText(index); got != want {

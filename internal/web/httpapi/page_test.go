@@ -15,7 +15,7 @@ var quoted = regexp.MustCompile("`([^`]+)`")
 // tables.
 func firstCells(t *testing.T, cells int) (rows [][]string) {
 	t.Helper()
-	page, err := os.ReadFile("../../../docs/http-api.md")
+	page, err := os.ReadFile("../../../docs/reference/http-api.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -53,7 +53,7 @@ func TestHTTPAPIPageListsAllErrorCodes(t *testing.T) {
 		}
 	}
 	if missing := slices.DeleteFunc(codes, func(code string) bool { return listed[code] }); len(missing) > 0 {
-		t.Errorf("docs/http-api.md lacks %q", missing)
+		t.Errorf("docs/reference/http-api.md lacks %q", missing)
 	}
 }
 
@@ -72,7 +72,7 @@ func TestHTTPAPIPageListsAllLinesOfTheHistory(t *testing.T) {
 	listed := slices.Concat(firstCells(t, 1)...)
 	for line := range strings.SplitSeq(lines, ", ") {
 		if !slices.Contains(listed, line) {
-			t.Errorf("docs/http-api.md does not explain %q", line)
+			t.Errorf("docs/reference/http-api.md does not explain %q", line)
 		}
 	}
 }

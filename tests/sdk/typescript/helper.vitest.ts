@@ -1,4 +1,4 @@
-// The helper for applications' tests, as docs/testing.md shows it for Vitest.
+// The helper for applications' tests, as docs/use/testing.md shows it for Vitest.
 import { Grantd, isNeedsReauth } from '@grantd/client'
 import { startGrantd } from '@grantd/client/testing'
 import { afterAll, expect, test } from 'vitest'

@@ -1,4 +1,4 @@
-// Each vendor's real SDK gets the line that docs/typescript.md shows, and the address of a fake of its
+// Each vendor's real SDK gets the line that docs/use/typescript.md shows, and the address of a fake of its
 // API. The fake asks the demo provider whether a token is valid, and refuses it as the vendor does.
 import assert from 'node:assert/strict'
 import { describe, test, type TestContext } from 'node:test'
