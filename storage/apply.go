@@ -7,18 +7,17 @@ package storage
 // If all checks hold, all writes are made; otherwise none is. Nothing else is decided
 // here, so every replica reaches the same state. One call of Apply takes several
 // entries and writes them with the applied index in one Pebble batch, without a sync:
-// after a crash, raft hands over the entries from its log again.
+// after a crash, raft hands over the entries from its log again. For the same reason
+// that write can be deferred; see deferred.go.
 
 import (
 	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"hash/maphash"
 	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
-	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/grantd/grantd/storage/storagepb"
@@ -47,7 +46,7 @@ type Result struct {
 // log can be replayed after a restart. Nothing is synced, because the log was.
 //
 // An error means that the state could not be read or written, or that an entry needs a
-// newer version (ErrNewerFormat). Then no entry of the call was applied, and the node
+// newer version (ErrNewerFormat). Then no entry of the call was stored, and the node
 // must stop using this group: see [DB.Fatal].
 func (g *Group) Apply(entries []Command) ([]Result, error) {
 	g.index.mu.Lock()
@@ -59,51 +58,31 @@ func (g *Group) Apply(entries []Command) ([]Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	results, next, err := g.apply(applied, entries, false)
-	if errors.Is(err, errReadsOwnWrite) {
-		results, next, err = g.apply(applied, entries, true)
+	ap := &applier{group: g, batch: g.db.pdb.NewBatch(), writes: writeSet{keys: make(map[string]write, 4*len(entries))}}
+	next := applied
+	results, err := ap.run(&next, entries)
+	if err == nil {
+		err = ap.commit(applied.Index+1, next)
 	}
-	if err != nil {
+	if err := errors.Join(err, ap.batch.Close()); err != nil {
 		return nil, fmt.Errorf("apply entries to group %d: %w", g.id, err)
+	}
+	g.grants.add(ap.granted)
+	g.db.records.invalidate(ap.accounts)
+	if ap.anyAccount {
+		g.db.records.invalidateAll()
 	}
 	g.applied.Store(&next)
 	return results, nil
 }
 
-// apply does the work of Apply. Without an index the batch costs less, but its writes
-// cannot be read. If an entry has to read a write of an earlier one, the error is
-// errReadsOwnWrite, and nothing was written.
-func (g *Group) apply(applied Applied, entries []Command, indexed bool) ([]Result, Applied, error) {
-	ap := newApplier(g, len(entries), indexed)
-	results, err := ap.run(&applied, entries)
-	if err == nil {
-		err = ap.commit(applied)
-	}
-	if err == nil {
-		g.grants.add(ap.granted)
-		g.db.records.invalidate(ap.accounts)
-		if ap.anyAccount {
-			g.db.records.invalidateAll()
-		}
-	}
-	if err != nil { // nothing was written
-		clear(g.revisions)
-	}
-	return results, applied, errors.Join(err, ap.batch.Close())
-}
-
 // applier is one call of Apply.
 type applier struct {
 	group  *Group
-	batch  *pebble.Batch
-	reader pebble.Reader // the state; with an indexed batch, also the writes of this call
-	key    []byte        // scratch
+	writes writeSet      // to the state
+	batch  *pebble.Batch // the writes to the counts and to the index
 	parts  Batch         // the current entry
 	lists  []list        // the lists that the current entry appends to
-	// wrote has a hash of each key that this call wrote and the reader does not see. It
-	// is nil if the reader sees all writes. ranged is true after a range was deleted.
-	wrote  map[uint64]struct{}
-	ranged bool
 
 	seen    []move // accounts that the current entry has read
 	moves   []move // accounts that it writes
@@ -115,47 +94,6 @@ type applier struct {
 	anyAccount bool
 	// uncounted is true if a range with accounts was deleted: they were not counted.
 	uncounted bool
-}
-
-var (
-	errReadsOwnWrite = errors.New("storage: an entry reads what an earlier one wrote")
-	hashSeed         = maphash.MakeSeed()
-)
-
-// maxWrote bounds the map that is kept between two calls.
-const maxWrote = 4096
-
-func newApplier(g *Group, entries int, indexed bool) *applier {
-	if indexed {
-		b := g.db.pdb.NewIndexedBatch()
-		return &applier{group: g, batch: b, reader: b}
-	}
-	ap := &applier{group: g, batch: g.db.pdb.NewBatch(), reader: g.db.pdb}
-	if entries > 1 { // a single entry reads before it writes
-		if len(g.wrote) > maxWrote { // clearing a large map is slow
-			g.wrote = make(map[uint64]struct{})
-		}
-		clear(g.wrote)
-		ap.wrote = g.wrote
-	}
-	return ap
-}
-
-// note records that a key was written.
-func (ap *applier) note(full []byte) {
-	if ap.wrote != nil {
-		ap.wrote[maphash.Bytes(hashSeed, full)] = struct{}{}
-	}
-}
-
-// unseen reports whether this call may have written the key without the reader
-// seeing it.
-func (ap *applier) unseen(full []byte) bool {
-	if ap.wrote == nil {
-		return false
-	}
-	_, wrote := ap.wrote[maphash.Bytes(hashSeed, full)]
-	return wrote || ap.ranged
 }
 
 func (ap *applier) run(applied *Applied, entries []Command) ([]Result, error) {
@@ -185,7 +123,7 @@ func (ap *applier) run(applied *Applied, entries []Command) ([]Result, error) {
 	return results, nil
 }
 
-func (ap *applier) commit(a Applied) error {
+func (ap *applier) commit(first uint64, a Applied) error {
 	number, err := ap.writeCounts()
 	if err != nil {
 		return err
@@ -194,10 +132,7 @@ func (ap *applier) commit(a Applied) error {
 	if err != nil {
 		return err
 	}
-	if err := ap.batch.Set(appliedKey(ap.group.id), v, nil); err != nil {
-		return err
-	}
-	if err := ap.batch.Commit(pebble.NoSync); err != nil {
+	if err := ap.group.writeOrDefer(&ap.writes, first, v, ap.batch); err != nil {
 		return err
 	}
 	ap.wroteCounts(a.Index, number)
@@ -231,10 +166,7 @@ func (ap *applier) entry(index uint64, data []byte) (conflict bool, err error) {
 // check reports whether a check holds. A record is usually checked and written by the
 // same entry, so the value read here is also used for the puts of its key.
 func (ap *applier) check(c Check, puts []Put) (holds bool, err error) {
-	rev, known := ap.group.revisions.revision(c.Key, puts)
-	if known {
-		return rev == c.Revision, nil
-	}
+	var rev uint64
 	err = ap.read(c.Key, func(old []byte, r uint64) error {
 		rev = r
 		ap.see(c.Key, old)
@@ -244,11 +176,11 @@ func (ap *applier) check(c Check, puts []Put) (holds bool, err error) {
 	return rev == c.Revision, err
 }
 
-// keep copies unknown fields of old values into the new ones, for keys without a check.
+// keep copies the kept fields of old values into the new ones, for keys without a check.
 func (ap *applier) keep(b *Batch) error {
 	for _, p := range b.Puts {
 		checked := func(c Check) bool { return bytes.Equal(c.Key, p.Key) }
-		if p.KeepAbove == 0 || slices.ContainsFunc(b.Checks, checked) {
+		if !p.keepsFields() || slices.ContainsFunc(b.Checks, checked) {
 			continue
 		}
 		err := ap.read(p.Key, func(old []byte, _ uint64) error {
@@ -263,50 +195,27 @@ func (ap *applier) keep(b *Batch) error {
 	return nil
 }
 
-// keepFields copies unknown fields of the old value into the puts of its key.
+// keepFields copies the kept fields of the old value into the puts of its key.
 func keepFields(puts []Put, key, old []byte) {
 	for i := range puts {
-		if p := &puts[i]; p.KeepAbove != 0 && bytes.Equal(p.Key, key) {
-			p.Value = appendFieldsAbove(p.Value, old, p.KeepAbove)
+		if p := &puts[i]; p.keepsFields() && bytes.Equal(p.Key, key) {
+			p.Value, p.Keep = p.over(old), 0
 		}
 	}
 }
 
 // read calls fn with the value of a key, if there is one.
 func (ap *applier) read(key []byte, fn func(value []byte, rev uint64) error) error {
-	ap.key = appendStateKey(ap.key[:0], ap.group.id, key)
-	if ap.unseen(ap.key) {
-		return errReadsOwnWrite
+	var err error
+	if stored, written := ap.writes.get(key); written {
+		err = viewStored(stored, fn)
+	} else {
+		err = ap.group.view(key, fn)
 	}
-	stored, closer, err := ap.group.db.failer.get(ap.reader, ap.key)
-	if errors.Is(err, pebble.ErrNotFound) {
+	if errors.Is(err, ErrNotFound) {
 		return nil
 	}
-	if err != nil {
-		return err
-	}
-	defer func() { _ = closer.Close() }()
-	value, rev, err := splitValue(stored)
-	if err != nil {
-		return err
-	}
-	return fn(value, rev)
-}
-
-// appendFieldsAbove appends to a protobuf message those top-level fields of old whose
-// numbers are higher than above. It stops at the first field that it cannot read.
-func appendFieldsAbove(msg, old []byte, above uint32) []byte {
-	for len(old) > 0 {
-		number, _, n := protowire.ConsumeField(old)
-		if n < 0 {
-			break
-		}
-		if uint32(number) > above {
-			msg = append(msg, old[:n]...)
-		}
-		old = old[n:]
-	}
-	return msg
+	return err
 }
 
 // list is a numbered list that the current entry appends to.
@@ -353,26 +262,15 @@ func (ap *applier) write(index uint64, b *Batch) error {
 		ap.anyAccount = true
 	}
 	for _, r := range b.DeleteRanges {
-		if bytes.Compare(r.Lo, r.Hi) >= 0 {
-			continue
+		if bytes.Compare(r.Lo, r.Hi) < 0 {
+			ap.writes.deleteRange(r)
 		}
-		lo, hi := appendStateKey(nil, ap.group.id, r.Lo), appendStateKey(nil, ap.group.id, r.Hi)
-		if err := ap.batch.DeleteRange(lo, hi, nil); err != nil {
-			return err
-		}
-		ap.ranged = true
-		clear(ap.group.revisions)
 	}
 	for _, k := range b.Deletes {
-		if err := ap.delete(k); err != nil {
-			return err
-		}
+		ap.delete(k)
 	}
 	for _, p := range b.Puts {
-		if err := ap.put(index, p.Key, p.Value); err != nil {
-			return err
-		}
-		ap.group.revisions.add(p, index, ap.summaryNow(p.Key))
+		ap.put(index, p.Key, p.Value)
 		if id, ok := grantIn(p.Key); ok {
 			ap.granted = append(ap.granted, id)
 		}
@@ -384,9 +282,7 @@ func (ap *applier) writeLists(index uint64, appends []Append) error {
 	for _, a := range appends {
 		b := ap.list(a.Prefix).bounds
 		b.Last++
-		if err := ap.put(index, appendNumber(a.Prefix, b.Last), a.Value); err != nil {
-			return err
-		}
+		ap.put(index, appendNumber(a.Prefix, b.Last), a.Value)
 		if a.Keep == 0 {
 			continue
 		}
@@ -396,9 +292,7 @@ func (ap *applier) writeLists(index uint64, appends []Append) error {
 			if b.Last-b.First < a.Keep {
 				break
 			}
-			if err := ap.delete(appendNumber(a.Prefix, b.First)); err != nil {
-				return err
-			}
+			ap.delete(appendNumber(a.Prefix, b.First))
 			b.First++
 		}
 	}
@@ -407,26 +301,14 @@ func (ap *applier) writeLists(index uint64, appends []Append) error {
 		if err != nil {
 			return err
 		}
-		if err := ap.put(index, l.prefix, v); err != nil {
-			return err
-		}
+		ap.put(index, l.prefix, v)
 	}
 	return nil
 }
 
-func (ap *applier) put(index uint64, key, value []byte) error {
-	ap.group.revisions.remove(key)
-	op := ap.batch.SetDeferred(groupKeyLen+1+len(key), revLen+len(value))
-	appendStateKey(op.Key[:0], ap.group.id, key)
-	ap.note(op.Key)
-	binary.BigEndian.PutUint64(op.Value, index)
-	copy(op.Value[revLen:], value)
-	return op.Finish()
+func (ap *applier) put(index uint64, key, value []byte) {
+	stored := append(binary.BigEndian.AppendUint64(make([]byte, 0, revLen+len(value)), index), value...)
+	ap.writes.set(string(key), write{stored: stored, claimed: isAccount(key) && hasClaim(value)})
 }
 
-func (ap *applier) delete(key []byte) error {
-	ap.group.revisions.remove(key)
-	ap.key = appendStateKey(ap.key[:0], ap.group.id, key)
-	ap.note(ap.key)
-	return ap.batch.Delete(ap.key, nil)
-}
+func (ap *applier) delete(key []byte) { ap.writes.set(string(key), write{}) }

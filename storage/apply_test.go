@@ -119,7 +119,6 @@ func TestApplyIsTheSameHoweverTheLogIsCut(t *testing.T) {
 			if i%40 == 7 {
 				e = Command{Index: uint64(i + 1), Term: 1, Conf: fmt.Appendf(nil, "conf %d", i)}
 			}
-			clear(one.revisions) // it reads everything
 			if _, err := one.Apply([]Command{e}); err != nil {
 				t.Fatal(err)
 			}
@@ -152,7 +151,7 @@ func randomBatch(rng *rand.Rand) Batch {
 		b.Checks = append(b.Checks, Check{Key: key(), Revision: uint64(rng.IntN(2)) * uint64(rng.IntN(100))})
 	}
 	for range rng.IntN(4) {
-		b.Puts = append(b.Puts, Put{Key: key(), Value: protowire.AppendVarint(protowire.AppendTag(nil, protowire.Number(1+rng.IntN(9)), 0), 7), KeepAbove: uint32(rng.IntN(8))})
+		b.Puts = append(b.Puts, Put{Key: key(), Value: protowire.AppendVarint(protowire.AppendTag(nil, protowire.Number(1+rng.IntN(9)), 0), 7), KeepAbove: uint32(rng.IntN(8)), Keep: FieldSet(rng.IntN(2) * rng.IntN(512))})
 	}
 	for range rng.IntN(3) {
 		b.Deletes = append(b.Deletes, key())

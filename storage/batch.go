@@ -6,7 +6,7 @@ import "fmt"
 // applied; otherwise none is. The proposer decides what a batch does. Applying it only
 // compares and writes.
 //
-// Checks, KeepAbove and Appends read the state before the entry. If several parts write
+// Checks, kept fields and Appends read the state before the entry. If several parts write
 // the same key, the last one counts, in this order: DeleteRanges, Deletes, Puts,
 // Appends, and within these as listed.
 type Batch struct {
@@ -30,10 +30,11 @@ type KeyRange struct{ Lo, Hi []byte }
 // Put sets a key. If KeepAbove is not 0, the old and the new value are protobuf
 // messages, and the old one's fields with numbers above KeepAbove are kept. KeepAbove
 // is the highest field number that the proposer knows, so that it does not lose what a
-// newer version wrote.
+// newer version wrote. The fields in Keep are kept too, which makes the put a patch.
 type Put struct {
 	Key, Value []byte
 	KeepAbove  uint32
+	Keep       FieldSet
 }
 
 // Append adds a value to a numbered list. The value's key is Prefix and the next number

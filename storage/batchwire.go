@@ -23,6 +23,7 @@ const (
 	fieldFirst  = 1 // Check.key, Range.lo, Put.key, Append.prefix
 	fieldSecond = 2 // Check.revision, Range.hi, Put.value, Append.value
 	fieldThird  = 3 // Put.keep_above, Append.keep
+	fieldKeep   = 4 // Put.keep
 )
 
 // part is any of the messages in a Batch: up to two byte strings and a number.
@@ -30,6 +31,8 @@ type part struct {
 	first, second []byte
 	number        uint64
 	numberField   protowire.Number // 0: it has no number
+	isPut         bool
+	keep          FieldSet
 }
 
 func (c Check) part() part { return part{first: c.Key, number: c.Revision, numberField: fieldSecond} }
@@ -37,7 +40,7 @@ func (c Check) part() part { return part{first: c.Key, number: c.Revision, numbe
 func (r KeyRange) part() part { return part{first: r.Lo, second: r.Hi} }
 
 func (p Put) part() part {
-	return part{first: p.Key, second: p.Value, number: uint64(p.KeepAbove), numberField: fieldThird}
+	return part{first: p.Key, second: p.Value, number: uint64(p.KeepAbove), numberField: fieldThird, keep: p.Keep}
 }
 
 func (a Append) part() part {
@@ -57,6 +60,9 @@ func (p part) size() int {
 	if p.number != 0 {
 		n += 1 + protowire.SizeVarint(p.number)
 	}
+	if p.keep != 0 {
+		n += 1 + protowire.SizeVarint(uint64(p.keep))
+	}
 	return n
 }
 
@@ -74,6 +80,9 @@ func (p part) append(b []byte, field protowire.Number) []byte {
 	}
 	if p.number != 0 && p.numberField == fieldThird {
 		b = appendNumberField(b, fieldThird, p.number)
+	}
+	if p.keep != 0 {
+		b = appendNumberField(b, fieldKeep, uint64(p.keep))
 	}
 	return b
 }
@@ -141,6 +150,18 @@ func (m *message) put(key []byte, keepAbove uint64, value func(*message)) {
 	m.pair(fieldPuts, key, keepAbove, value)
 }
 
+// patch is a put that makes the message after of the message before.
+func (m *message) patch(key []byte, keepAbove uint64, before, after []byte) {
+	part := m.open(fieldPuts)
+	m.bytes(fieldFirst, key)
+	second := m.open(fieldSecond)
+	unchanged := m.appendChanged(before, after)
+	m.close(second)
+	m.number(fieldThird, keepAbove)
+	m.number(fieldKeep, uint64(unchanged))
+	m.close(part)
+}
+
 func (m *message) appendTo(list []byte, keep uint64, value func(*message)) {
 	m.pair(fieldAppends, list, keep, value)
 }
@@ -184,7 +205,7 @@ func (b *Batch) decode(data []byte) error {
 
 // decodePart adds a part to the batch; false if it has fields that are unknown.
 func (b *Batch) decodePart(f field) (known bool, err error) {
-	p := part{numberField: fieldThird}
+	p := part{numberField: fieldThird, isPut: f.number == fieldPuts}
 	switch f.number {
 	case fieldDeletes:
 		b.Deletes = append(b.Deletes, f.bytes)
@@ -204,7 +225,7 @@ func (b *Batch) decodePart(f field) (known bool, err error) {
 	case fieldDeleteRanges:
 		b.DeleteRanges = append(b.DeleteRanges, KeyRange{Lo: p.first, Hi: p.second})
 	case fieldPuts:
-		b.Puts = append(b.Puts, Put{Key: p.first, Value: p.second, KeepAbove: uint32(p.number)})
+		b.Puts = append(b.Puts, Put{Key: p.first, Value: p.second, KeepAbove: uint32(p.number), Keep: p.keep})
 	case fieldAppends:
 		b.Appends = append(b.Appends, Append{Prefix: p.first, Value: p.second, Keep: p.number})
 	}
@@ -223,6 +244,8 @@ func (p *part) decode(data []byte) (known bool, err error) {
 		switch {
 		case f.kind == protowire.VarintType && f.number == p.numberField:
 			p.number = f.varint
+		case f.kind == protowire.VarintType && f.number == fieldKeep && p.isPut:
+			p.keep = FieldSet(f.varint)
 		case f.kind == protowire.BytesType && f.number == fieldFirst:
 			p.first = f.bytes
 		case f.kind == protowire.BytesType && f.number == fieldSecond && p.numberField != fieldSecond:

@@ -21,7 +21,7 @@ func generated(b Batch) *storagepb.Batch {
 		p.DeleteRanges = append(p.DeleteRanges, &storagepb.Range{Lo: r.Lo, Hi: r.Hi})
 	}
 	for _, put := range b.Puts {
-		p.Puts = append(p.Puts, &storagepb.Put{Key: put.Key, Value: put.Value, KeepAbove: put.KeepAbove})
+		p.Puts = append(p.Puts, &storagepb.Put{Key: put.Key, Value: put.Value, KeepAbove: put.KeepAbove, Keep: uint64(put.Keep)})
 	}
 	for _, a := range b.Appends {
 		p.Appends = append(p.Appends, &storagepb.Append{Prefix: a.Prefix, Value: a.Value, Keep: a.Keep})

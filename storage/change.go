@@ -61,7 +61,13 @@ func validateRevocations(c *model.Change) error {
 // index of the committed entry is the record's new revision.
 //
 // Encode is a pure function. Its error is ErrBadChange.
-func Encode(c model.Change) ([]byte, error) {
+func Encode(c model.Change) ([]byte, error) { return encode(c, false) }
+
+// EncodePatch is like [Encode], but the batch has only those fields of the record in which After differs from
+// Before. Versions without patches stop at such an entry.
+func EncodePatch(c model.Change) ([]byte, error) { return encode(c, c.Before != nil) }
+
+func encode(c model.Change, patch bool) ([]byte, error) {
 	if c.Remove {
 		return encodeRemoval(&c)
 	}
@@ -76,7 +82,11 @@ func Encode(c model.Change) ([]byte, error) {
 	var room [keyRoom]byte
 	key := appendAccountKey(room[:0], c.Ref)
 	m.check(key, c.Expect)
-	m.put(key, accountFields, func(m *message) { m.account(&c.After) })
+	if patch {
+		m.patch(key, accountFields, encodeAccount(c.Before), encodeAccount(&c.After))
+	} else {
+		m.put(key, accountFields, func(m *message) { m.account(&c.After) })
+	}
 	addSchedule(&m, &c)
 	addGrant(&m, &c)
 	addHistory(&m, &c)

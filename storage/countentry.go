@@ -85,24 +85,11 @@ func (ap *applier) summaryBefore(key []byte) (was summary, err error) {
 			return s.was, nil
 		}
 	}
-	if w, ok := ap.group.revisions[string(key)]; ok {
-		return w.summary, nil
-	}
 	err = ap.read(key, func(old []byte, _ uint64) error {
 		was = summarise(old, summary{})
 		return nil
 	})
 	return was, err
-}
-
-// summaryNow returns the summary that the entry gives an account.
-func (ap *applier) summaryNow(key []byte) summary {
-	for _, mv := range ap.moves {
-		if bytes.Equal(mv.key, key) {
-			return mv.now
-		}
-	}
-	return summary{}
 }
 
 // writeCounts adds the counts to the batch; see [counts.write].

@@ -74,6 +74,7 @@ const (
 	fieldReason              = 5
 	fieldExpiresAt           = 13
 	fieldRefreshExpiresAt    = 14
+	fieldClaim               = 20
 	fieldDisplayName         = 40
 	fieldAdoptedAt           = 41
 	fieldHandedBackAt        = 42
@@ -270,7 +271,7 @@ func (t tally) addAll(changes tally) {
 // countAll counts the accounts at one moment, and returns the last entry that was
 // applied then. totals is nil if stop was closed.
 func (g *Group) countAll(stop <-chan struct{}) (totals tally, from uint64, err error) {
-	it, err := g.db.pdb.NewIter(&pebble.IterOptions{LowerBound: appliedKey(g.id), UpperBound: appendStateKey(nil, g.id, []byte{tagAccount + 1})})
+	it, err := g.stateIter(appliedKey(g.id), appendStateKey(nil, g.id, []byte{tagAccount + 1}))
 	if err != nil {
 		return nil, 0, err
 	}

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/storage/storagetest"
 )
 
@@ -89,10 +90,14 @@ func round(t *testing.T, db *DB, log *Log, i uint64) {
 }
 
 // roundBatch writes values of both kinds: those in tables, and those in separate files
-// (separateValues).
+// (separateValues). It also writes an account, whose claim defers more entries than the log keeps.
 func roundBatch(i uint64) Batch {
+	a := account(ref(1), t0)
+	if i > 50 && i < 90 || i%5 == 1 {
+		a.Claim = &model.Claim{Generation: i}
+	}
 	return Batch{
-		Puts:    []Put{put("newest", fmt.Sprint(i)), put(fmt.Sprintf("k%04d", i%20), fmt.Sprintf("%0*d", 300+300*(i%2), i))},
+		Puts:    []Put{{Key: accountKey(a.Ref), Value: encodeAccount(&a)}, put("newest", fmt.Sprint(i)), put(fmt.Sprintf("k%04d", i%20), fmt.Sprintf("%0*d", 300+300*(i%2), i))},
 		Appends: []Append{{Prefix: []byte("l"), Value: []byte("x"), Keep: 5}},
 	}
 }

@@ -116,7 +116,7 @@ func newUsedStore(t *testing.T) *usedStore {
 		if s.accounts[g.id][r] = c.After.Generation; c.Remove {
 			delete(s.accounts[g.id], r)
 		}
-		batch, err := Encode(c)
+		batch, err := encode(c, c.Before != nil && g.id == 2) // one group has patches
 		must(t, err)
 		log := openLog(t, db, g.id)
 		index := log.LastIndex() + 1

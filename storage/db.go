@@ -3,6 +3,7 @@ package storage
 import (
 	"errors"
 	"io"
+	"maps"
 	"sync"
 	"sync/atomic"
 
@@ -38,7 +39,7 @@ func (db *DB) Group(id uint16) *Group {
 	defer db.mu.Unlock()
 	g := db.groups[id]
 	if g == nil {
-		g = &Group{db: db, id: id, revisions: make(revisionCache), wrote: make(map[uint64]struct{})}
+		g = &Group{db: db, id: id}
 		db.groups[id] = g
 	}
 	return g
@@ -54,10 +55,20 @@ func (db *DB) Fatal(reason string) { db.failer.fail(reason) }
 
 // Flush writes what the store holds in memory to its tables. No write needs it to be durable. A measurement
 // calls it so that it counts all the bytes that its writes cause.
-func (db *DB) Flush() error { return db.pdb.Flush() }
+func (db *DB) Flush() error { return errors.Join(db.writeDeferred(), db.pdb.Flush()) }
+
+func (db *DB) writeDeferred() (err error) {
+	db.mu.Lock()
+	groups := maps.Clone(db.groups)
+	db.mu.Unlock()
+	for _, g := range groups {
+		err = errors.Join(err, g.WriteDeferred())
+	}
+	return err
+}
 
 // Close flushes and closes the store. Everything that uses it, raft in particular, must
 // have ended before.
 func (db *DB) Close() error {
-	return errors.Join(db.notes.flush(), db.pdb.Close(), db.marks.Close(), db.lock.Close(), db.watch.Close())
+	return errors.Join(db.writeDeferred(), db.notes.flush(), db.pdb.Close(), db.marks.Close(), db.lock.Close(), db.watch.Close())
 }

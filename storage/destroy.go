@@ -27,6 +27,9 @@ func (g *Group) Destroy() error {
 	}
 	g.index.mu.Lock()
 	defer g.index.mu.Unlock()
+	if err := g.WriteDeferred(); err != nil {
+		return err
+	}
 	b := g.db.pdb.NewBatch()
 	err = errors.Join(
 		b.DeleteRange(logKey(g.id, 0), logEnd(g.id), nil),
@@ -46,7 +49,6 @@ func (g *Group) Destroy() error {
 	g.applied.Store(nil)
 	g.counts.replace(tally{})
 	g.index.invalidate()
-	clear(g.revisions)
 	g.grants.forget()
 	return nil
 }

@@ -14,7 +14,7 @@ import (
 func (g *Group) Export(w io.Writer) (Applied, error) {
 	// An iterator, not a Pebble snapshot: it stays consistent even if an Import
 	// replaces the state meanwhile.
-	it, err := g.db.pdb.NewIter(&pebble.IterOptions{LowerBound: appliedKey(g.id), UpperBound: stateEnd(g.id)})
+	it, err := g.stateIter(appliedKey(g.id), stateEnd(g.id))
 	if err != nil {
 		return Applied{}, fmt.Errorf("export group %d: %w", g.id, err)
 	}

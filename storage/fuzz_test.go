@@ -36,7 +36,7 @@ func FuzzDecodersNeverPanic(f *testing.F) {
 		_, _ = parseRef(data)
 		_, _ = parseSchedule(data, data)
 		_, _, _ = splitValue(data)
-		_ = appendFieldsAbove(nil, data, 3)
+		_ = (&Put{KeepAbove: 3, Keep: 1}).over(data)
 		if b, err := DecodeBatch(data); err == nil {
 			again, err := b.Encode()
 			if err != nil {

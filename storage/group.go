@@ -26,9 +26,7 @@ type Group struct {
 	index  accountIndex
 	grants grantSet
 
-	// Only the writer uses these. wrote is reused by each call of Apply.
-	revisions revisionCache
-	wrote     map[uint64]struct{}
+	deferred deferredWrites
 }
 
 // ID returns the group's number.
@@ -74,6 +72,9 @@ func (g *Group) readApplied() (Applied, error) {
 func (g *Group) Begin(a Applied) error {
 	g.index.mu.Lock()
 	defer g.index.mu.Unlock()
+	if err := g.WriteDeferred(); err != nil {
+		return err
+	}
 	g.index.invalidate()
 	v, err := encodeApplied(a, derived{})
 	if err == nil {
@@ -125,6 +126,9 @@ func (g *Group) Get(key []byte) (value []byte, rev uint64, err error) {
 
 // view calls fn with the value of the key. The value is valid only until fn returns.
 func (g *Group) view(key []byte, fn func(value []byte, rev uint64) error) error {
+	if stored, written := g.deferred.get(key); written {
+		return viewStored(stored, fn)
+	}
 	full := appendStateKey(make([]byte, 0, groupKeyLen+1+len(key)), g.id, key)
 	stored, closer, err := g.db.failer.get(g.db.pdb, full)
 	if errors.Is(err, pebble.ErrNotFound) {
@@ -139,6 +143,14 @@ func (g *Group) view(key []byte, fn func(value []byte, rev uint64) error) error 
 		return err
 	}
 	return fn(value, rev)
+}
+
+// viewStored is [Group.view] for what [writeSet.get] has returned.
+func viewStored(stored []byte, fn func(value []byte, rev uint64) error) error {
+	if stored == nil {
+		return ErrNotFound
+	}
+	return fn(stored[revLen:], binary.BigEndian.Uint64(stored))
 }
 
 // Scan calls fn with the keys from lo, included, to hi, excluded, in order, as they
@@ -180,7 +192,7 @@ func (g *Group) iter(lo, hi []byte) (*pebble.Iterator, error) {
 	if hi != nil {
 		upper = appendStateKey(nil, g.id, hi)
 	}
-	it, err := g.db.pdb.NewIter(&pebble.IterOptions{LowerBound: appendStateKey(nil, g.id, lo), UpperBound: upper})
+	it, err := g.stateIter(appendStateKey(nil, g.id, lo), upper)
 	if err != nil {
 		return nil, fmt.Errorf("read from group %d: %w", g.id, err)
 	}

@@ -37,6 +37,9 @@ func (g *Group) Import(r io.Reader) error {
 func (g *Group) install(im *importer) error {
 	g.index.mu.Lock()
 	defer g.index.mu.Unlock()
+	if err := g.WriteDeferred(); err != nil {
+		return err
+	}
 	span := pebble.KeyRange{Start: appliedKey(g.id), End: stateEnd(g.id)}
 	if _, err := g.db.pdb.IngestAndExcise(context.Background(), im.paths, nil, nil, span); err != nil {
 		return err
@@ -45,7 +48,6 @@ func (g *Group) install(im *importer) error {
 	g.db.records.invalidateAll()
 	g.applied.Store(&im.applied)
 	g.counts.replace(im.totals)
-	clear(g.revisions)
 	g.grants.forget()
 	return nil
 }

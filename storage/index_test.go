@@ -216,7 +216,6 @@ func TestIndexEqualsAScan(t *testing.T) {
 			must(g.Begin(Applied{Index: w.index, Term: 1}))
 			r := w.ref()
 			must(g.set(accountKey(r), encodeAccount(&model.Account{Ref: r, Facts: map[string]string{"team_id": "T2"}}), w.index))
-			clear(g.revisions)
 		}},
 	}
 	for range 100 {

@@ -44,6 +44,7 @@ type Log struct {
 	syncs  *syncPacer
 	failer *failer
 	group  uint16
+	state  *Group
 
 	mu          sync.RWMutex
 	first, last uint64 // 0: the log is empty
@@ -54,7 +55,7 @@ func (g *Group) Log() (*Log, error) {
 	if l := g.log.Load(); l != nil {
 		return l, nil
 	}
-	l := &Log{db: g.db.pdb, syncs: &g.db.syncs, failer: &g.db.failer, group: g.id}
+	l := &Log{db: g.db.pdb, syncs: &g.db.syncs, failer: &g.db.failer, group: g.id, state: g}
 	if err := l.readBounds(); err != nil {
 		return nil, fmt.Errorf("log of group %d: %w", g.id, err)
 	}
@@ -201,6 +202,9 @@ func (l *Log) Truncate(lo, hi uint64) error {
 	}
 	if lo > first && hi < last {
 		return fmt.Errorf("log of group %d: removing %d to %d would leave a hole in %d to %d", l.group, lo, hi, first, last)
+	}
+	if err := l.state.writeDeferredUpTo(hi); err != nil {
+		return err
 	}
 	end := logEnd(l.group)
 	if hi < last { // so that hi+1 does not overflow

@@ -36,7 +36,7 @@ func (s *salvager) repair(g *Group) error {
 	if _, err := g.Apply(later); err != nil {
 		return err
 	}
-	if err := s.noteLostKeys(g); err != nil {
+	if err := errors.Join(g.WriteDeferred(), s.noteLostKeys(g)); err != nil {
 		return err
 	}
 	if err := g.db.pdb.DeleteRange(logKey(g.id, 0), logEnd(g.id), pebble.NoSync); err != nil {
@@ -153,7 +153,7 @@ func (d *deletions) add(index uint64, b *Batch) {
 // after reports whether an entry after the one with the index deletes the key.
 func (d *deletions) after(index uint64, key []byte) bool {
 	return d.keys[string(key)] > index || slices.ContainsFunc(d.ranges, func(r deletedRange) bool {
-		return r.index > index && bytes.Compare(r.Lo, key) <= 0 && bytes.Compare(key, r.Hi) < 0
+		return r.index > index && r.contains(key)
 	})
 }
 
@@ -180,8 +180,10 @@ func (g *Group) redoEntry(index uint64, b *Batch, deleted *deletions) error {
 		switch {
 		case now >= index:
 		case now == 0 && (deleted.after(index, c.Key) || !shows && index < deleted.gap): // it may be gone for a reason
-		case put >= 0:
+		case put >= 0 && b.Puts[put].Keep == 0:
 			failed = errors.Join(failed, g.set(c.Key, b.Puts[put].Value, index))
+		case put >= 0 && now == c.Revision: // a patch fits only the record that it was made for
+			failed = errors.Join(failed, g.view(c.Key, func(old []byte, _ uint64) error { return g.set(c.Key, b.Puts[put].over(old), index) }))
 		case slices.ContainsFunc(b.Deletes, func(key []byte) bool { return bytes.Equal(key, c.Key) }):
 			failed = errors.Join(failed, g.unset(c.Key))
 		}

@@ -22,7 +22,7 @@ func TestRestEndsWhenAnEarlierVersionChangesTheAccount(t *testing.T) {
 		resting := a
 		resting.UsedUntil, resting.Resting = now, true
 		c.change(&a)
-		record := appendFieldsAbove(encodeAccount(&a), encodeAccount(&resting), releasedFields)
+		record := (&Put{Value: encodeAccount(&a), KeepAbove: releasedFields}).over(encodeAccount(&resting))
 		got, err := decodeAccount(a.Ref, record)
 		of, keyErr := parseCountKey(countKey(1, classOf(record, class{})))
 		if err != nil || keyErr != nil || got.Resting != c.rests || of.resting != c.rests || got.UsedUntil.IsZero() == c.knowsUse {

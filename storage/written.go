@@ -7,6 +7,8 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
+var hashSeed = maphash.MakeSeed()
+
 // AccountHash returns the hash by which [WriteScanner] names an account. It differs between processes.
 func AccountHash(ref model.Ref) uint64 {
 	var room [keyRoom]byte

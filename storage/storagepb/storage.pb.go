@@ -224,7 +224,10 @@ type Put struct {
 	Value []byte                 `protobuf:"bytes,2,opt,name=value,proto3" json:"value,omitempty"`
 	// Where not 0: the top-level protobuf fields of the old value with higher
 	// numbers are kept. The proposer gives the highest number that it knows.
-	KeepAbove     uint32 `protobuf:"varint,3,opt,name=keep_above,json=keepAbove,proto3" json:"keep_above,omitempty"`
+	KeepAbove uint32 `protobuf:"varint,3,opt,name=keep_above,json=keepAbove,proto3" json:"keep_above,omitempty"`
+	// Further fields of the old value that are kept: the lowest bit stands for
+	// field 1. Only nodes of feature level 5 and above can apply such a patch.
+	Keep          uint64 `protobuf:"varint,4,opt,name=keep,proto3" json:"keep,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -276,6 +279,13 @@ func (x *Put) GetValue() []byte {
 func (x *Put) GetKeepAbove() uint32 {
 	if x != nil {
 		return x.KeepAbove
+	}
+	return 0
+}
+
+func (x *Put) GetKeep() uint64 {
+	if x != nil {
+		return x.Keep
 	}
 	return 0
 }
@@ -1696,12 +1706,13 @@ const file_storage_proto_rawDesc = "" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\"'\n" +
 	"\x05Range\x12\x0e\n" +
 	"\x02lo\x18\x01 \x01(\fR\x02lo\x12\x0e\n" +
-	"\x02hi\x18\x02 \x01(\fR\x02hi\"L\n" +
+	"\x02hi\x18\x02 \x01(\fR\x02hi\"`\n" +
 	"\x03Put\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\fR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\fR\x05value\x12\x1d\n" +
 	"\n" +
-	"keep_above\x18\x03 \x01(\rR\tkeepAbove\"J\n" +
+	"keep_above\x18\x03 \x01(\rR\tkeepAbove\x12\x12\n" +
+	"\x04keep\x18\x04 \x01(\x04R\x04keep\"J\n" +
 	"\x06Append\x12\x16\n" +
 	"\x06prefix\x18\x01 \x01(\fR\x06prefix\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\fR\x05value\x12\x12\n" +
