@@ -50,6 +50,9 @@ type Config struct {
 	// IsOlder reports whether a node runs an earlier version. A group with such a voter
 	// does not become idle. It must not block. If IsOlder is nil, no node is older.
 	IsOlder func(node string) bool
+	// MayPatch reports whether every node can apply an entry that has only the changed fields of a record. It must
+	// not block. If MayPatch is nil, entries have whole records.
+	MayPatch func() bool
 }
 
 // DefaultShards is the default of Config.Shards.
@@ -66,10 +69,10 @@ type Timing struct {
 	Lease time.Duration
 	// TrimInterval is how often the logs of all groups are trimmed. Default 10 s.
 	TrimInterval time.Duration
-	// TrailingTime is how long entries are kept at least, so that a replica that was
-	// away catches up without a snapshot. Default 10 min.
+	// TrailingTime is how long entries that a replica lacks are kept at least, so that
+	// it catches up without a snapshot. Default 10 min.
 	TrailingTime time.Duration
-	// TrailingLogs is how many entries of a group are kept, however old they are.
+	// TrailingLogs is how many such entries of a group are kept, however old they are.
 	// Default 2048.
 	TrailingLogs uint64
 	// TrailingBytes is about how much disk space the logs of all groups may take

@@ -27,6 +27,7 @@ type Group struct {
 	beats           *heartbeats    // nil on a single node
 	state           *storage.Group
 	fsm             *fsm
+	trimmer         *earlyTrimmer
 	promises        *promises
 	logs            *logStore
 	snaps           *snapshots
@@ -74,7 +75,8 @@ func newGroup(id uint16, h *Host) *Group {
 		changed = &h.metaChanged // KV.OnChange outlives the group
 	}
 	g.snaps = &snapshots{state: g.state, spool: h.spool, gate: &g.store, turns: h.exports, ended: g.leaving}
-	g.fsm = &fsm{state: g.state, db: h.cfg.DB, pending: g.pending, changed: changed, members: g.members, grown: h.outboxGrown(id), snaps: g.snaps, reopen: func() { h.reopen(g) }}
+	g.trimmer = &earlyTrimmer{state: g.state}
+	g.fsm = &fsm{state: g.state, trimmer: g.trimmer, db: h.cfg.DB, pending: g.pending, changed: changed, members: g.members, grown: h.outboxGrown(id), snaps: g.snaps, reopen: func() { h.reopen(g) }}
 	return g
 }
 
@@ -230,7 +232,7 @@ func (g *Group) submit() {
 		case p := <-queue:
 			if p.send() {
 				g.idler.wake()
-				g.raft.ApplyLog(raft.Log{Data: p.batch, Extensions: p.tag[:]}, 0)
+				g.raft.ApplyLog(raft.Log{Data: p.batch, Extensions: g.extensions(p)}, 0)
 			}
 		case p := <-g.urgent:
 			p.send() // it may have been sent before

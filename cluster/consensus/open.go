@@ -152,7 +152,7 @@ func (h *Host) startRaft(g *Group, log *storage.Log) error {
 		return errors.Join(err, closeTransport(trans))
 	}
 	g.logs = logs
-	g.fsm.trimmer.log = logs
+	g.trimmer.log = logs
 	if err := g.openLeases(trans); err != nil {
 		return errors.Join(err, closeTransport(trans))
 	}

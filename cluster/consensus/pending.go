@@ -110,7 +110,7 @@ func (pp *pendingProposals) answer(entries []*raft.Log, results []storage.Result
 	pp.mu.Lock()
 	defer pp.mu.Unlock()
 	for i, e := range entries {
-		if len(e.Extensions) != tagLen || binary.BigEndian.Uint64(e.Extensions) != pp.boot {
+		if len(e.Extensions) < tagLen || binary.BigEndian.Uint64(e.Extensions) != pp.boot {
 			continue
 		}
 		number := binary.BigEndian.Uint64(e.Extensions[8:])

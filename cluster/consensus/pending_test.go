@@ -74,7 +74,6 @@ func TestAppliedEntriesAnswerTheirProposersOnly(t *testing.T) {
 	for name, e := range map[string]*raft.Log{
 		"another start's entry": entry(8, p.number),
 		"another proposal":      entry(7, p.number+1),
-		"a longer tag":          entry(7, p.number, 0),
 		"no tag":                {Term: 2},
 	} {
 		l.answer([]*raft.Log{e}, none)
@@ -82,7 +81,7 @@ func TestAppliedEntriesAnswerTheirProposersOnly(t *testing.T) {
 			t.Fatalf("%s answered the proposal", name)
 		}
 	}
-	l.answer([]*raft.Log{entry(7, p.number)}, []storage.Result{{Index: 9, Conflict: true}})
+	l.answer([]*raft.Log{entry(7, p.number, 5)}, []storage.Result{{Index: 9, Conflict: true}})
 	o, ok := result(p)
 	if !ok || o.term != 2 || o.result.Index != 9 || !errors.Is(o.err, model.ErrConflict) {
 		t.Errorf("outcome %+v", o)

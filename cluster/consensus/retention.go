@@ -168,6 +168,7 @@ func (h *Host) trim(now time.Time) {
 	t, groups := h.cfg.Timing, h.Groups()
 	logs := make([]extent, len(groups))
 	for i, g := range groups {
+		g.logs.writeDeferred()
 		logs[i] = g.logs.extent(t.TrailingLogs)
 	}
 	l := limits{since: now.Add(-t.TrailingTime), bytes: t.TrailingBytes, room: math.MaxUint64}
@@ -179,6 +180,17 @@ func (h *Host) trim(now time.Time) {
 		if hi > 0 {
 			groups[i].logs.trim(hi)
 		}
+	}
+}
+
+// writeDeferred keeps a claim without an outcome from deferring the writes of an idle shard for long.
+func (s *logStore) writeDeferred() {
+	if !s.gate.enter() {
+		return
+	}
+	defer s.gate.leave()
+	if err := s.snaps.state.WriteDeferred(); err != nil {
+		s.db.Fatal(err.Error())
 	}
 }
 
@@ -194,7 +206,7 @@ func (s *logStore) extent(trailing uint64) extent {
 	}
 	before := func(n uint64) uint64 { return min(a.Index, max(s.log.LastIndex(), n)-n) }
 	return extent{
-		parts: s.written.list(), most: before(min(trailing, singleMemberKeeps)), aged: before(trailing),
+		parts: s.written.list(), most: before(min(trailing, alonePace.keep)), aged: before(trailing),
 		unneeded: s.snaps.retained.removable(math.MaxUint64),
 	}
 }

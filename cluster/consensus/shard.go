@@ -96,11 +96,15 @@ func (s *Shard) Commit(ctx context.Context, c model.Change) (rev uint64, err err
 			return 0, err
 		}
 	}
-	batch, err := storage.Encode(c)
+	g, err := s.h.open(s.id)
 	if err != nil {
 		return 0, err
 	}
-	g, err := s.h.open(s.id)
+	encode := storage.Encode // Without other replicas, a salvage needs the log's copy of the whole record.
+	if may := s.h.cfg.MayPatch; may != nil && len(g.trimmer.servers()) > 1 && may() {
+		encode = storage.EncodePatch
+	}
+	batch, err := encode(c)
 	if err != nil {
 		return 0, err
 	}

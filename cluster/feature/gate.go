@@ -66,6 +66,11 @@ func (g Gate) Record(key string, before, after []byte) error {
 	})
 }
 
+// AllHave reports whether every node is known to have a level.
+func (g Gate) AllHave(l Level) bool {
+	return !slices.ContainsFunc(g(), func(n Node) bool { return n.Level < l })
+}
+
 // check refuses a write if it introduces a feature that some node may lack.
 func (g Gate) check(introduces func(*Feature) bool) error {
 	var highest *Feature

@@ -22,6 +22,10 @@ const (
 	SixthRelease  Level = 5
 )
 
+// Patches is the level whose nodes can apply a log entry that has only the changed fields of a record. It has no
+// row in the table, because nothing is refused: a leader writes whole records until all nodes have the level.
+const Patches = SixthRelease
+
 // table lists the stored forms that some version cannot read. To add one, add a row whose level
 // is one higher than the highest.
 //

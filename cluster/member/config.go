@@ -66,6 +66,8 @@ type ClusterConfig struct {
 	// Rules of placement; see placement.Options.
 	Replicas, MaxMoving int
 	RebuildAfter        time.Duration
+	// AllowDowngrade makes the node propose only log entries that earlier releases can apply.
+	AllowDowngrade bool
 	// ReplicaAfter is how long a shard's owner may take before a replica answers.
 	ReplicaAfter time.Duration
 	// TrustCopy is how long a node that reaches no majority goes on using its copy of

@@ -34,6 +34,11 @@ func (m *Member) IsOlder(node string) bool {
 	return slices.ContainsFunc(m.levels(), func(n feature.Node) bool { return n.Name == node && !n.Away && n.Level < feature.Current() })
 }
 
+// mayPatch implements consensus.Config.MayPatch.
+func (m *Member) mayPatch() bool {
+	return !m.cluster.AllowDowngrade && m.Gate().AllHave(feature.Patches)
+}
+
 // Downgraded returns the nodes that have gone back to a version with fewer features.
 func (m *Member) Downgraded() []string {
 	if p := m.placement.Load(); p != nil {

@@ -140,7 +140,7 @@ func (m *Member) open() (err error) {
 	if m.host, err = consensus.Open(consensus.Config{
 		Node: m.name, Shards: m.cfg.Shards, DB: m.db, FS: m.cfg.FS, SpoolDir: m.spoolDir(), Logger: m.log,
 		Transport: func(group uint16) (raft.Transport, error) { return m.port.Transport(group) }, Timing: m.cluster.Timing,
-		CheckAccount: m.Gate().Account, LeaseClock: m.cluster.LeaseClock, IsOlder: m.IsOlder,
+		CheckAccount: m.Gate().Account, LeaseClock: m.cluster.LeaseClock, IsOlder: m.IsOlder, MayPatch: m.mayPatch,
 	}); err != nil {
 		return err
 	}

@@ -79,6 +79,7 @@ func (c *Config) keys() []key {
 		{"cluster.tls.key", (*file)(&c.Cluster.TLS.Key), "", "", "The PEM file with the private key for cluster.tls.cert."},
 		{"cluster.gossip_key", (*file)(&c.Cluster.GossipKey), "", "", "The file with the keys that encrypt gossip, one per line in base64. The node sends with the first key and accepts all of them."},
 		{"cluster.rebuild_after", &c.Cluster.RebuildAfter, "5m", "1s to 30d", "How long a node may be down before its shards are copied to other nodes."},
+		{"cluster.allow_downgrade", &c.Cluster.AllowDowngrade, "false", "", "Whether the node replicates whole records, and not only their changed fields. That costs more disk writes. It must be set on all nodes before one of them is downgraded."},
 		{"cluster.max_moving", &c.Cluster.MaxMoving, "4", "1 to 1024", "How many shards may move between nodes at the same time."},
 		{"cluster.replica_after", &c.Cluster.ReplicaAfter, "1s", "10ms to 1m", "How long a node waits for a shard's leader before it returns a valid token from a replica instead."},
 

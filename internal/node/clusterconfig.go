@@ -42,7 +42,7 @@ func clusterConfig(c config.Config, version string, logger *slog.Logger) (*membe
 	}
 	return &member.ClusterConfig{
 		Identity: id, Listener: ln, Dial: dial, RPC: c.Cluster.RPC, HTTP: apiAddr(c), Version: version, Gossip: g,
-		Expect: c.Cluster.BootstrapExpect, Replicas: c.Cluster.Replicas, MaxMoving: c.Cluster.MaxMoving,
+		Expect: c.Cluster.BootstrapExpect, Replicas: c.Cluster.Replicas, MaxMoving: c.Cluster.MaxMoving, AllowDowngrade: c.Cluster.AllowDowngrade,
 		RebuildAfter: c.Cluster.RebuildAfter, ReplicaAfter: c.Cluster.ReplicaAfter,
 	}, nil
 }
