@@ -147,8 +147,9 @@ type shard struct {
 
 	// term is the one in which this node owns the shard, for those that do not ask the
 	// shardActor; 0: it does not.
-	term  atomic.Uint64
-	proof ownershipProver
+	term     atomic.Uint64
+	ledSince atomic.Int64 // Unix time in nanoseconds
+	proof    ownershipProver
 }
 
 // quietPause is how often a quiet cluster looks whether it may ask providers.
@@ -230,6 +231,7 @@ func (s *System) sweepIdle() {
 func (s *System) Lead(shard int, term uint64) {
 	s.Yield(shard)
 	sh := s.shards[shard]
+	sh.ledSince.Store(time.Now().UnixNano())
 	sh.tell(leadShard{term})
 	sh.term.Store(term)
 	sh.sched.Start()

@@ -156,10 +156,11 @@ func (s *System) openToken(ctx context.Context, rec *model.Account) (model.Token
 	if err != nil {
 		return model.Token{}, s.explainSealed(rec, err)
 	}
+	in := s.integration(rec.Integration)
 	return model.Token{
 		Kind: rec.Kind, Secret: secret, Username: rec.Username, TokenType: rec.HeaderType(),
 		ExpiresAt: rec.ExpiresAt, Scopes: rec.Scopes, Generation: rec.Generation,
-		APIErrors: s.integration(rec.Integration).APIRule, ReplacesAt: s.integration(rec.Integration).ReplacesAt(rec),
+		APIErrors: in.APIRule, ReplacesAt: in.ReplacesAt(rec),
 	}, nil
 }
 

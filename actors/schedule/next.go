@@ -32,6 +32,9 @@ type Planner struct {
 	ClockDoubt time.Duration
 	// OthersProbe is set if other accounts are about to find out whether the integration works again.
 	OthersProbe bool
+	// UseInDoubt is set if the shard has changed its leader since the last refresh of an account that does not rest.
+	// Replicas record no use while there is no leader.
+	UseInDoubt bool
 	// Authorised is set if a person has just authorised the account.
 	Authorised bool
 }

@@ -28,9 +28,10 @@ const MinRefreshGap = 500 * time.Millisecond
 
 // PlanAfterSuccess follows a refresh that has brought a token. Nothing else puts an account to rest.
 func (p *Planner) PlanAfterSuccess(a *model.Account, awaited bool) {
-	if p.Plan(a); awaited || a.UsedUntil.IsZero() || p.restAfter() == 0 {
+	unused := p.Now.Sub(a.UsedUntil) >= p.restAfter()
+	if p.Plan(a); awaited || unused && p.UseInDoubt || a.UsedUntil.IsZero() || p.restAfter() == 0 {
 		p.PlanAfterUse(a)
-	} else if at := p.usual(a, p.Now.Sub(a.UsedUntil) >= p.restAfter()); at.After(a.NextRefreshAt) {
+	} else if at := p.usual(a, unused); at.After(a.NextRefreshAt) {
 		a.NextRefreshAt, a.Resting = at, true
 	}
 	if !a.NextRefreshAt.IsZero() {

@@ -47,6 +47,7 @@ func TestWhatKeepsAnAccountFromResting(t *testing.T) {
 		"no setting":                 func(p *Planner, _ *model.Account) { p.Policy.RestAfter = 0 },
 		"the integration's setting":  func(p *Planner, _ *model.Account) { p.Integration.Entry.RestAfter = 3 * time.Hour },
 		"unknown use":                func(_ *Planner, a *model.Account) { a.UsedUntil = time.Time{} },
+		"a new leader":               func(p *Planner, _ *model.Account) { p.UseInDoubt = true },
 		"recent use":                 func(_ *Planner, a *model.Account) { a.UsedUntil = t0.Add(-59 * time.Minute) },
 		"long-lived token":           func(_ *Planner, a *model.Account) { a.ExpiresAt = t0.AddDate(0, 2, 0) },
 		"endless token":              func(_ *Planner, a *model.Account) { a.ExpiresAt = time.Time{} },
