@@ -47,9 +47,10 @@ type provider struct {
 
 // providerConfig says how a provider differs from the usual one.
 type providerConfig struct {
-	grace     time.Duration // for which it accepts a used refresh token again
-	lifetime  time.Duration // of access tokens; 0: accessTTL
-	maxGrants int           // 0: [strict.DefaultMaxGrants]
+	grace      time.Duration // for which it accepts a used refresh token again
+	lifetime   time.Duration // of access tokens; 0: accessTTL
+	maxGrants  int           // 0: [strict.DefaultMaxGrants]
+	tokenBytes int           // 0: tokens are not padded
 }
 
 // newProvider starts a provider.
@@ -61,6 +62,7 @@ func newProvider(config providerConfig) (p *provider, err error) {
 	p = &provider{grace: config.grace, served: make(chan error, 1), stopChanges: func() {}}
 	p.Provider, err = strict.New(strict.Options{
 		Clients: []strict.Client{c}, AccessTTL: cmp.Or(config.lifetime, accessTTL), RecordCapacity: 1, MaxGrants: config.maxGrants, Received: p.receive,
+		TokenBytes: config.tokenBytes,
 	})
 	if err != nil {
 		return nil, err

@@ -22,6 +22,8 @@ const (
 	scaleNodes = 3
 	// maxScale bounds the accounts. The provider keeps each grant in memory.
 	maxScale = 100_000_000
+	// maxTokenBytes is several times the length of the longest tokens that providers commonly issue.
+	maxTokenBytes = 16 << 10
 	// minLifetime is that of tokens that the nodes do not count as short-lived.
 	minLifetime = 10 * time.Minute
 	// maxRestingLifetime is the shortest rest. Accounts whose tokens live longer may not rest.
@@ -42,6 +44,10 @@ type ScaleConfig struct {
 	Lifetime time.Duration
 	// UnusedPercent is the share of the accounts that nobody uses, and that rest.
 	UnusedPercent int
+	// TokenBytes is the length of access tokens and refresh tokens, if they are to be longer than the provider's usual ones.
+	TokenBytes int
+	// Wake is how many resting accounts a job asks for after the cluster was watched.
+	Wake int
 	// Watch is how long the cluster is measured.
 	Watch time.Duration
 	// Progress, if set, is called with the progress, from the goroutine of [Scale].
@@ -71,6 +77,8 @@ type ScaleReport struct {
 	TokensFailed    int     `json:"tokens_failed"`
 	TokenP50Seconds float64 `json:"token_p50_seconds"`
 	TokenP99Seconds float64 `json:"token_p99_seconds"`
+	// Woken is nil unless ScaleConfig.Wake is set.
+	Woken *Woken `json:"woken,omitempty"`
 	// StartSeconds is the time from the start of all nodes until they are ready and have returned a token.
 	StartSeconds float64 `json:"start_seconds"`
 	// Replays counts refresh tokens that reached the provider twice, each of which has ended a grant.
@@ -94,10 +102,16 @@ func Scale(ctx context.Context, c ScaleConfig) (r ScaleReport, err error) {
 	if c.UnusedPercent > 0 && c.Lifetime > maxRestingLifetime {
 		return r, fmt.Errorf("bench: tokens that live for %v; with unused accounts, at most %v are possible", c.Lifetime, maxRestingLifetime)
 	}
+	if resting := c.Accounts / 100 * c.UnusedPercent; c.Wake < 0 || c.Wake > resting {
+		return r, fmt.Errorf("bench: %d accounts to wake; with this share in use, 0 to %d are possible", c.Wake, resting)
+	}
+	if c.TokenBytes < 0 || c.TokenBytes > maxTokenBytes {
+		return r, fmt.Errorf("bench: tokens of %d bytes; at most %d are possible", c.TokenBytes, maxTokenBytes)
+	}
 	if c.Progress == nil {
 		c.Progress = func(Progress) {}
 	}
-	env, err := newEnvironment(c.Program, providerConfig{lifetime: c.Lifetime, maxGrants: c.Accounts})
+	env, err := newEnvironment(c.Program, providerConfig{lifetime: c.Lifetime, maxGrants: c.Accounts, tokenBytes: c.TokenBytes})
 	if err != nil {
 		return r, err
 	}
@@ -111,7 +125,7 @@ func Scale(ctx context.Context, c ScaleConfig) (r ScaleReport, err error) {
 	}
 	defer func() { err = errors.Join(err, m.end()) }()
 	r = ScaleReport{Machine: thisMachine(), Accounts: c.Accounts, InUsePercent: 100 - c.UnusedPercent}
-	for _, step := range []func(context.Context, ScaleConfig, *nodeManager) error{r.fill, r.watch, r.sample, r.restart} {
+	for _, step := range []func(context.Context, ScaleConfig, *nodeManager) error{r.fill, r.watch, r.sample, r.wake, r.restart} {
 		if err := step(ctx, c, m); err != nil {
 			return r, err
 		}
@@ -266,6 +280,11 @@ func (r ScaleReport) Write(w io.Writer) error {
 	fmt.Fprintf(out, "memory in MiB, all nodes\t%s\n", whole(r.MemoryMiB))
 	fmt.Fprintf(out, "disk in MiB, all nodes\t%s\n", whole(r.DiskMiB))
 	fmt.Fprintf(out, "GiB written a day, all nodes\t%s\n", whole(r.WrittenGiBPerDay))
+	if r.RefreshesPerSecond > 0 {
+		kilobytes := r.WrittenGiBPerDay * (1 << 30) / (24 * time.Hour).Seconds() / 1000
+		fmt.Fprintf(out, "a refresh, processor time and writes\t%.2f ms, %.1f KB\n", 1000*r.Processors/r.RefreshesPerSecond, kilobytes/r.RefreshesPerSecond)
+	}
+	r.Woken.write(out)
 	fmt.Fprintf(out, "start of all nodes\t%.1f s\n", r.StartSeconds)
 	return out.Flush()
 }

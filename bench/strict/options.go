@@ -42,6 +42,8 @@ type Options struct {
 	AskBrowsers bool
 	// MaxGrants bounds the memory. Creating more grants fails with [ErrFull].
 	MaxGrants int
+	// TokenBytes is the length to which access tokens and refresh tokens are padded.
+	TokenBytes int
 	// Received is called with each request that was recorded, before it is handled. Processed
 	// is called after the request was handled (and a refresh token rotated) and before its
 	// answer is sent. Both may block, which looks to the client like a slow server. They are

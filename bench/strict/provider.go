@@ -94,8 +94,8 @@ func (p *Provider) NewGrant(clientID, user string, scopes []string) (Tokens, err
 	ttl := p.accessTTL(client)
 	return Tokens{
 		Grant:        grantName(number),
-		AccessToken:  model.NewSecret(p.mint.write(token{kind: kindAccess, owner: number, seq: is.accessSeq, expires: now.Add(ttl)})),
-		RefreshToken: model.NewSecret(p.mint.write(token{kind: kindRefresh, owner: number, seq: is.refreshSeq})),
+		AccessToken:  model.NewSecret(p.mint.write(token{kind: kindAccess, owner: number, seq: is.accessSeq, expires: now.Add(ttl), pad: padding(p.o.TokenBytes)})),
+		RefreshToken: model.NewSecret(p.mint.write(token{kind: kindRefresh, owner: number, seq: is.refreshSeq, pad: padding(p.o.TokenBytes)})),
 		ExpiresIn:    ttl.Truncate(time.Second),
 		Scopes:       scopes,
 	}, nil

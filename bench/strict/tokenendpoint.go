@@ -121,10 +121,13 @@ func (v *visit) grantAnswer(client *registration, number uint64, is issued, out 
 	return v.success(res, ttl, out)
 }
 
-// pad returns how much padding gives a token the size that a fault requires.
-func (v *visit) pad() uint32 {
+// pad returns the padding that a fault or the options require.
+func (v *visit) pad() uint32 { return padding(max(v.plan.size, v.p.o.TokenBytes)) }
+
+// padding returns how much padding gives a token a size.
+func padding(size int) uint32 {
 	plain := len(kindAccess.prefix()) + textLen + len(padMark)
-	return uint32(min(maxPad, max(0, v.plan.size-plain)))
+	return uint32(min(maxPad, max(0, size-plain)))
 }
 
 func (v *visit) success(res tokenResponse, ttl time.Duration, out Outcome) answer {
