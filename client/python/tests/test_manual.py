@@ -35,7 +35,7 @@ def test_every_page_and_the_types_of_events_pass_mypy(tmp_path):
     for page in [*DOCS.rglob("*.md"), DOCS.parent / "README.md", package / "README.md"]:
         if program := program_of(page):
             (tmp_path / f"{page.parent.name}_{page.stem}.py").write_text(program, "utf-8")
-    assert (tmp_path / "docs_python.py").exists()
+    assert (tmp_path / "use_python.py").exists()
     command = [sys.executable, "-m", "mypy", tmp_path, "tests/event_types.py"]
     result = subprocess.run(command, cwd=package, capture_output=True, text=True, check=False)
     assert result.returncode == 0, result.stdout + result.stderr
