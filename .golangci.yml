@@ -21,7 +21,7 @@ linters:
   exclusions:
     generated: lax
     rules:
-      - path: _test\.go$|^tests/
+      - path: _test\.go$|^tests/|/apitest/
         linters: [bodyclose, errcheck, unparam]
       - text: return value of `.*\.(Close|SetDeadline|SetReadDeadline)`
         linters: [errcheck]

@@ -115,6 +115,7 @@ var importRules = []importRule{
 	{folder: "internal/web/signin", ours: []string{"wire", "internal/model", "internal/registry/access"}},
 	{folder: "internal/web/dashboard", ours: []string{"internal/web/signin", "wire", "internal/waitwords", "internal/time/retry", "internal/model", "internal/monitoring/health", "internal/registry/access", "internal/input/clean", "internal/input/textfile", "client"}},
 	{folder: "internal/web/httpapi", never: []string{ours("storage"), raft, tink}},
+	{folder: "internal/web/httpapi/apitest"},
 	{folder: "internal/config", ours: []string{"internal/model", "internal/input/clean", "internal/input/nearest", "internal/time/duration", "internal/input/textfile"}},
 	{folder: "internal/cli/setup", ours: []string{"wire", "internal/config", "internal/input", "internal/atomicfile", "internal/model", "cluster/link/issue", "envelope/kms"}},
 	{folder: "internal/monitoring/metrics"},

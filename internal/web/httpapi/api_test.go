@@ -19,46 +19,47 @@ import (
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry"
 	"github.com/grantd/grantd/internal/web/httpapi"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 	"github.com/prometheus/client_golang/prometheus"
 )
 
 func TestAccountFromCreationToDisconnect(t *testing.T) {
-	w := newWorld(t)
-	rec := w.call("POST", "/v1/accounts", acmeKey, newAccountBody("acme", "github"))
-	if rec.Code != 201 || rec.Header().Get("Location") != "/v1/accounts/acme/new" || strings.Contains(rec.Body.String(), canary) {
+	w := apitest.NewWorld(t)
+	rec := w.Call("POST", "/v1/accounts", apitest.AcmeKey, newAccountBody("acme", "github"))
+	if rec.Code != 201 || rec.Header().Get("Location") != "/v1/accounts/acme/new" || strings.Contains(rec.Body.String(), apitest.Canary) {
 		t.Fatalf("%d %v %s", rec.Code, rec.Header(), rec.Body)
 	}
-	if rec := w.call("POST", "/v1/accounts", acmeKey, newAccountBody("acme", "github")); rec.Code != 409 || codeOf(t, rec.Body.String()) != "account_exists" {
+	if rec := w.Call("POST", "/v1/accounts", apitest.AcmeKey, newAccountBody("acme", "github")); rec.Code != 409 || codeOf(t, rec.Body.String()) != "account_exists" {
 		t.Errorf("made twice: %d %s", rec.Code, rec.Body)
 	}
-	rec = w.call("POST", "/v1/accounts/acme/new/refresh", acmeKey, `{"stale_generation":1}`)
+	rec = w.Call("POST", "/v1/accounts/acme/new/refresh", apitest.AcmeKey, `{"stale_generation":1}`)
 	var a wire.Account
-	if err := json.Unmarshal(rec.Body.Bytes(), &a); err != nil || a.Generation != 2 || *w.stale != 1 {
+	if err := json.Unmarshal(rec.Body.Bytes(), &a); err != nil || a.Generation != 2 || *w.Stale != 1 {
 		t.Errorf("refresh: %d %s", rec.Code, rec.Body)
 	}
-	if rec := w.call("POST", "/v1/accounts/acme/new/refresh", acmeKey, ""); rec.Code != 200 || w.stale != nil {
+	if rec := w.Call("POST", "/v1/accounts/acme/new/refresh", apitest.AcmeKey, ""); rec.Code != 200 || w.Stale != nil {
 		t.Errorf("refresh without a body: %d %s", rec.Code, rec.Body)
 	}
-	rec = w.call("DELETE", "/v1/accounts/acme/new", acmeKey, "")
+	rec = w.Call("DELETE", "/v1/accounts/acme/new", apitest.AcmeKey, "")
 	if err := json.Unmarshal(rec.Body.Bytes(), &a); err != nil || rec.Code != 200 || a.State != wire.StateDisconnected {
 		t.Errorf("disconnect: %d %s", rec.Code, rec.Body)
 	}
-	if rec := w.call("GET", "/v1/accounts/acme/new/token", acmeKey, ""); rec.Code != 409 || codeOf(t, rec.Body.String()) != "disconnected" {
+	if rec := w.Call("GET", "/v1/accounts/acme/new/token", apitest.AcmeKey, ""); rec.Code != 409 || codeOf(t, rec.Body.String()) != "disconnected" {
 		t.Errorf("token after disconnect: %d %s", rec.Code, rec.Body)
 	}
-	if rec := w.call("POST", "/v1/accounts", acmeKey, newAccountBody("acme", "github")); rec.Code != 200 {
+	if rec := w.Call("POST", "/v1/accounts", apitest.AcmeKey, newAccountBody("acme", "github")); rec.Code != 200 {
 		t.Errorf("brought back: %d %s", rec.Code, rec.Body)
 	}
 }
 
 func TestGeneratedIDsAreValidAndSorted(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	seen := map[string]bool{}
 	last := ""
 	for range 50 {
 		body := strings.Replace(newAccountBody("acme", "github"), `"id":"new",`, "", 1)
-		rec := w.call("POST", "/v1/accounts", acmeKey, body)
+		rec := w.Call("POST", "/v1/accounts", apitest.AcmeKey, body)
 		var a wire.Account
 		if err := json.Unmarshal(rec.Body.Bytes(), &a); err != nil || rec.Code != 201 {
 			t.Fatalf("%d %s", rec.Code, rec.Body)
@@ -78,12 +79,12 @@ func TestTokensOfEveryKind(t *testing.T) {
 		{`{"type":"api_key","api_key":"k\"e<y"}`, `{"type":"api_key","api_key":"k\"e<y","generation":1}`},
 		{`{"type":"basic","username":"u","password":"p:w"}`, `{"type":"basic","username":"u","password":"p:w","generation":1}`},
 	} {
-		w := newWorld(t)
+		w := apitest.NewWorld(t)
 		body := `{"tenant":"acme","id":"k","integration":"github","credentials":` + c.credentials + `}`
-		if rec := w.call("POST", "/v1/accounts", acmeKey, body); rec.Code != 201 {
+		if rec := w.Call("POST", "/v1/accounts", apitest.AcmeKey, body); rec.Code != 201 {
 			t.Fatalf("%s: %d %s", c.credentials, rec.Code, rec.Body)
 		}
-		rec := w.call("GET", "/v1/accounts/acme/k/token", acmeKey, "")
+		rec := w.Call("GET", "/v1/accounts/acme/k/token", apitest.AcmeKey, "")
 		if rec.Body.String() != c.want || rec.Header().Get("Cache-Control") != "no-store" || rec.Header().Get("Content-Type") != "application/json" {
 			t.Errorf("%s: %v\n%s, want\n%s", c.credentials, rec.Header(), rec.Body, c.want)
 		}
@@ -92,8 +93,8 @@ func TestTokensOfEveryKind(t *testing.T) {
 
 // TestTokenOf64KBPasses sends it through a real connection, both ways.
 func TestTokenOf64KBPasses(t *testing.T) {
-	w := newWorld(t)
-	url := serve(t, w.handler)
+	w := apitest.NewWorld(t)
+	url := serve(t, w.Handler)
 	long := strings.Repeat("x", 64<<10)
 	body := `{"tenant":"acme","id":"long","integration":"github","credentials":{"type":"oauth2","access_token":"` + long + `"}}`
 	if status, answer := send(t, "POST", url+"/v1/accounts", strings.NewReader(body)); status != 201 {
@@ -107,7 +108,7 @@ func TestTokenOf64KBPasses(t *testing.T) {
 }
 
 func TestHTTP2WithoutTLS(t *testing.T) {
-	url := serve(t, newWorld(t).handler)
+	url := serve(t, apitest.NewWorld(t).Handler)
 	var h2 http.Protocols
 	h2.SetUnencryptedHTTP2(true)
 	tr := &http.Transport{Protocols: &h2}
@@ -125,8 +126,8 @@ func TestHTTP2WithoutTLS(t *testing.T) {
 // TestBodyOf10MBIsRefused uses a real connection, because a client that is cut off while it
 // sends does not see the answer.
 func TestBodyOf10MBIsRefused(t *testing.T) {
-	w := newWorld(t)
-	url := serve(t, w.handler)
+	w := apitest.NewWorld(t)
+	url := serve(t, w.Handler)
 	big := append([]byte(`{"tenant":"`), bytes.Repeat([]byte("x"), 10<<20)...)
 	for name, body := range map[string]io.Reader{
 		"with its length": bytes.NewReader(big),
@@ -137,16 +138,16 @@ func TestBodyOf10MBIsRefused(t *testing.T) {
 			t.Errorf("%s: %d %s", name, status, answer)
 		}
 	}
-	if len(w.records) != 3 {
-		t.Errorf("%d accounts, 3 were there", len(w.records))
+	if len(w.Records) != 3 {
+		t.Errorf("%d accounts, 3 were there", len(w.Records))
 	}
 }
 
 // TestClientThatWritesABigBodyFirstSeesTheAnswer writes 10 MB before it reads, as simple
 // clients do. The server has to read the body for that.
 func TestClientThatWritesABigBodyFirstSeesTheAnswer(t *testing.T) {
-	w := newWorld(t)
-	addr := strings.TrimPrefix(serve(t, w.handler), "http://")
+	w := apitest.NewWorld(t)
+	addr := strings.TrimPrefix(serve(t, w.Handler), "http://")
 	conn, err := net.Dial("tcp", addr)
 	if err != nil {
 		t.Fatal(err)
@@ -156,7 +157,7 @@ func TestClientThatWritesABigBodyFirstSeesTheAnswer(t *testing.T) {
 		t.Fatal(err)
 	}
 	const size = 10 << 20
-	head := "POST /v1/accounts HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer " + acmeKey + "\r\nContent-Length: " + strconv.Itoa(size) + "\r\n\r\n"
+	head := "POST /v1/accounts HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer " + apitest.AcmeKey + "\r\nContent-Length: " + strconv.Itoa(size) + "\r\n\r\n"
 	if _, err := conn.Write(append([]byte(head), make([]byte, size)...)); err != nil {
 		t.Fatalf("the server stopped reading: %v", err)
 	}
@@ -190,7 +191,7 @@ func send(t *testing.T, method, url string, body io.Reader) (int, string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	req.Header.Set("Authorization", "Bearer "+acmeKey)
+	req.Header.Set("Authorization", "Bearer "+apitest.AcmeKey)
 	tr := &http.Transport{}
 	defer tr.CloseIdleConnections()
 	res, err := (&http.Client{Transport: tr, Timeout: 30 * time.Second}).Do(req)
@@ -206,7 +207,7 @@ func send(t *testing.T, method, url string, body io.Reader) (int, string) {
 }
 
 func TestAnswersToWrongPathsAndMethodsAreProblems(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	for _, c := range []struct {
 		method, path string
 		status       int
@@ -224,25 +225,25 @@ func TestAnswersToWrongPathsAndMethodsAreProblems(t *testing.T) {
 		{"GET", "/ui/none.js", 404, ""},
 		{"PATCH", "/v1/accounts", 405, "GET, HEAD, POST"},
 		{"OPTIONS", "/v1/accounts", 405, "GET, HEAD, POST"},
-		{"PUT", acmeGitHub, 405, "DELETE, GET, HEAD, PATCH"},
-		{"DELETE", acmeGitHub + "/token", 405, "GET, HEAD"},
-		{"GET", acmeGitHub + "/refresh", 405, "POST"},
+		{"PUT", apitest.AcmeGitHub, 405, "DELETE, GET, HEAD, PATCH"},
+		{"DELETE", apitest.AcmeGitHub + "/token", 405, "GET, HEAD"},
+		{"GET", apitest.AcmeGitHub + "/refresh", 405, "POST"},
 		{"POST", "/metrics", 405, "GET, HEAD"},
 	} {
-		rec := w.call(c.method, c.path, acmeKey, "")
+		rec := w.Call(c.method, c.path, apitest.AcmeKey, "")
 		if rec.Code != c.status || rec.Header().Get("Allow") != c.allow || rec.Header().Get("Content-Type") != wire.ProblemType {
 			t.Errorf("%s %s: %d, Allow %q, %s", c.method, c.path, rec.Code, rec.Header().Get("Allow"), rec.Body)
 		}
 	}
-	if rec := w.call("HEAD", acmeGitHub+"/token", acmeKey, ""); rec.Code != 200 {
+	if rec := w.Call("HEAD", apitest.AcmeGitHub+"/token", apitest.AcmeKey, ""); rec.Code != 200 {
 		t.Errorf("HEAD: %d", rec.Code)
 	}
 }
 
 func TestRemovingANodeReportsItsProgress(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	remove := func(id string) (int, string) {
-		rec := w.call("DELETE", "/v1/cluster/nodes/"+id, adminKey, "")
+		rec := w.Call("DELETE", "/v1/cluster/nodes/"+id, apitest.AdminKey, "")
 		return rec.Code, rec.Body.String()
 	}
 	for _, want := range []struct {
@@ -264,18 +265,18 @@ func TestRemovingANodeReportsItsProgress(t *testing.T) {
 	if status, body := remove("n7"); status != 404 || codeOf(t, body) != wire.CodeNotFound {
 		t.Errorf("no node: %d %s", status, body)
 	}
-	w.fail = model.ErrNoQuorum
+	w.Fail = model.ErrNoQuorum
 	if status, body := remove("n7"); status != 503 || codeOf(t, body) != wire.CodeNoQuorum || !strings.Contains(body, "Ask another node") {
 		t.Errorf("no majority: %d %s", status, body)
 	}
 }
 
 func TestSealKeysAreListedAndRotated(t *testing.T) {
-	w := newWorld(t)
-	rec := w.call("GET", "/v1/seal/keys?limit=5", adminKey, "")
+	w := apitest.NewWorld(t)
+	rec := w.Call("GET", "/v1/seal/keys?limit=5", apitest.AdminKey, "")
 	want := `{"keys":[{"tenant":"acme","id":7,"state":"primary","made_at":null,"values":2,"kept_until":null}],"next_cursor":"YWNtZQ","away":[]}`
-	if rec.Body.String() != want || w.sealed != `keys of "" after "", 5` {
-		t.Errorf("%s: %s", w.sealed, rec.Body)
+	if rec.Body.String() != want || w.Sealed != `keys of "" after "", 5` {
+		t.Errorf("%s: %s", w.Sealed, rec.Body)
 	}
 	for _, c := range []struct {
 		method, path, body string
@@ -291,23 +292,23 @@ func TestSealKeysAreListedAndRotated(t *testing.T) {
 		{"POST", "/v1/seal/rotate", `{"tenant":""}`, 400, ""}, // perhaps from an unset variable
 		{"POST", "/v1/seal/rotate", ``, 400, ""},
 	} {
-		w.sealed = ""
-		if rec := w.call(c.method, c.path, adminKey, c.body); rec.Code != c.status || w.sealed != c.asked {
-			t.Errorf("%s %s %s: %d %s, asked %s", c.method, c.path, c.body, rec.Code, rec.Body, w.sealed)
+		w.Sealed = ""
+		if rec := w.Call(c.method, c.path, apitest.AdminKey, c.body); rec.Code != c.status || w.Sealed != c.asked {
+			t.Errorf("%s %s %s: %d %s, asked %s", c.method, c.path, c.body, rec.Code, rec.Body, w.Sealed)
 		}
 	}
 }
 
 func TestPanicIsAnsweredWithoutItsValue(t *testing.T) {
-	for name, v := range map[string]any{"a secret": canary, "an error": error(errSomething), "the runtime's": &struct{}{}} {
-		w := newWorld(t)
-		w.panics = v
-		rec := w.call("GET", "/v1/cluster", adminKey, "")
+	for name, v := range map[string]any{"a secret": apitest.Canary, "an error": error(apitest.ErrSomething), "the runtime's": &struct{}{}} {
+		w := apitest.NewWorld(t)
+		w.Panics = v
+		rec := w.Call("GET", "/v1/cluster", apitest.AdminKey, "")
 		if rec.Code != 500 || codeOf(t, rec.Body.String()) != "internal" {
 			t.Errorf("%s: %d %s", name, rec.Code, rec.Body)
 		}
-		logged := w.log.String()
-		if strings.Contains(logged+rec.Body.String(), canary) || strings.Contains(logged, errSomething.Error()) {
+		logged := w.Log.String()
+		if strings.Contains(logged+rec.Body.String(), apitest.Canary) || strings.Contains(logged, apitest.ErrSomething.Error()) {
 			t.Errorf("%s: the value of the panic is told: %s %s", name, logged, rec.Body)
 		}
 		if !strings.Contains(logged, "handler panicked") || !strings.Contains(logged, rec.Header().Get("X-Request-Id")) {
@@ -319,21 +320,21 @@ func TestPanicIsAnsweredWithoutItsValue(t *testing.T) {
 // TestLogsHoldNoSecretsAndNoQueries sends secrets in every place that takes one, and in
 // places that do not.
 func TestLogsHoldNoSecretsAndNoQueries(t *testing.T) {
-	w := newWorld(t)
-	w.call("POST", "/v1/accounts", acmeKey, newAccountBody("acme", "github"))
-	w.call("POST", "/v1/accounts", acmeKey, `{"tenant":"acme","`+canary+`":1}`)
-	w.call("GET", acmeGitHub+"/token?min_ttl="+canary, acmeKey, "")
-	w.call("GET", acmeGitHub+"/token?"+canary, acmeKey, "")
-	w.call("GET", acmeGitHub+"/token", acmeKey, "")
-	w.call("GET", "/v1/accounts/"+canary, acmeKey, "")
-	w.call("GET", "/"+canary, acmeKey, "")
-	w.call(canary, "/v1/accounts", acmeKey, "")
-	w.call("GET", "/v1/accounts", canary, "")
-	w.call("GET", "/v1/accounts", acmeKey, "", "X-Request-Id", canary+" "+canary)
-	w.call("PUT", "/v1/integrations/i", adminKey, `{"provider":"custom","client_id":"c","client_secret":"`+canary+`"}`)
-	w.call("POST", "/v1/keys", adminKey, `{"tenant":"acme","permissions":["admin"]}`)
-	logged := w.log.String()
-	if strings.Contains(logged, canary) || strings.Contains(logged, "gk_") {
+	w := apitest.NewWorld(t)
+	w.Call("POST", "/v1/accounts", apitest.AcmeKey, newAccountBody("acme", "github"))
+	w.Call("POST", "/v1/accounts", apitest.AcmeKey, `{"tenant":"acme","`+apitest.Canary+`":1}`)
+	w.Call("GET", apitest.AcmeGitHub+"/token?min_ttl="+apitest.Canary, apitest.AcmeKey, "")
+	w.Call("GET", apitest.AcmeGitHub+"/token?"+apitest.Canary, apitest.AcmeKey, "")
+	w.Call("GET", apitest.AcmeGitHub+"/token", apitest.AcmeKey, "")
+	w.Call("GET", "/v1/accounts/"+apitest.Canary, apitest.AcmeKey, "")
+	w.Call("GET", "/"+apitest.Canary, apitest.AcmeKey, "")
+	w.Call(apitest.Canary, "/v1/accounts", apitest.AcmeKey, "")
+	w.Call("GET", "/v1/accounts", apitest.Canary, "")
+	w.Call("GET", "/v1/accounts", apitest.AcmeKey, "", "X-Request-Id", apitest.Canary+" "+apitest.Canary)
+	w.Call("PUT", "/v1/integrations/i", apitest.AdminKey, `{"provider":"custom","client_id":"c","client_secret":"`+apitest.Canary+`"}`)
+	w.Call("POST", "/v1/keys", apitest.AdminKey, `{"tenant":"acme","permissions":["admin"]}`)
+	logged := w.Log.String()
+	if strings.Contains(logged, apitest.Canary) || strings.Contains(logged, "gk_") {
 		t.Errorf("a log line holds a secret:\n%s", logged)
 	}
 	if strings.Count(logged, "\n") < 12 {
@@ -342,13 +343,13 @@ func TestLogsHoldNoSecretsAndNoQueries(t *testing.T) {
 }
 
 func TestRequestIDsAreKeptIfValid(t *testing.T) {
-	w := newWorld(t)
-	rec := w.call("GET", "/livez", "", "", "X-Request-Id", "trace-7.a_B")
-	if got := rec.Header().Get("X-Request-Id"); got != "trace-7.a_B" || !strings.Contains(w.log.String(), `"request_id":"trace-7.a_B"`) {
-		t.Errorf("%q, %s", got, w.log)
+	w := apitest.NewWorld(t)
+	rec := w.Call("GET", "/livez", "", "", "X-Request-Id", "trace-7.a_B")
+	if got := rec.Header().Get("X-Request-Id"); got != "trace-7.a_B" || !strings.Contains(w.Log.String(), `"request_id":"trace-7.a_B"`) {
+		t.Errorf("%q, %s", got, w.Log)
 	}
 	for _, bad := range []string{"", "a b", "a\nb", strings.Repeat("a", 65), "ü"} {
-		rec := w.call("GET", "/livez", "", "", "X-Request-Id", bad)
+		rec := w.Call("GET", "/livez", "", "", "X-Request-Id", bad)
 		if got := rec.Header().Get("X-Request-Id"); got == bad || len(got) < 10 {
 			t.Errorf("%q became %q", bad, got)
 		}
@@ -356,59 +357,59 @@ func TestRequestIDsAreKeptIfValid(t *testing.T) {
 }
 
 func TestInternalErrorsAreOnlyLogged(t *testing.T) {
-	w := newWorld(t)
-	w.fail = errSomething
-	rec := w.call("GET", acmeGitHub+"/token", acmeKey, "")
-	if rec.Code != 500 || strings.Contains(rec.Body.String(), errSomething.Error()) {
+	w := apitest.NewWorld(t)
+	w.Fail = apitest.ErrSomething
+	rec := w.Call("GET", apitest.AcmeGitHub+"/token", apitest.AcmeKey, "")
+	if rec.Code != 500 || strings.Contains(rec.Body.String(), apitest.ErrSomething.Error()) {
 		t.Errorf("%d %s", rec.Code, rec.Body)
 	}
-	if !strings.Contains(w.log.String(), errSomething.Error()) {
-		t.Errorf("not logged: %s", w.log)
+	if !strings.Contains(w.Log.String(), apitest.ErrSomething.Error()) {
+		t.Errorf("not logged: %s", w.Log)
 	}
 }
 
 func TestProbes(t *testing.T) {
-	w := newWorld(t)
-	if rec := w.call("GET", "/livez", "", ""); rec.Code != 200 || rec.Body.String() != `{"status":"alive"}` {
+	w := apitest.NewWorld(t)
+	if rec := w.Call("GET", "/livez", "", ""); rec.Code != 200 || rec.Body.String() != `{"status":"alive"}` {
 		t.Errorf("%d %s", rec.Code, rec.Body)
 	}
-	if rec := w.call("GET", "/readyz", "", ""); rec.Code != 200 || rec.Body.String() != `{"status":"ready"}` {
+	if rec := w.Call("GET", "/readyz", "", ""); rec.Code != 200 || rec.Body.String() != `{"status":"ready"}` {
 		t.Errorf("%d %s", rec.Code, rec.Body)
 	}
-	w.notReady = model.ErrNoQuorum
-	rec := w.call("GET", "/readyz", "", "")
+	w.NotReady = model.ErrNoQuorum
+	rec := w.Call("GET", "/readyz", "", "")
 	if rec.Code != 503 || codeOf(t, rec.Body.String()) != "not_ready" || rec.Header().Get("Retry-After") == "" {
 		t.Errorf("%d %s", rec.Code, rec.Body)
 	}
-	if rec := w.call("GET", "/metrics", "", ""); rec.Code != 200 || rec.Body.String() != "# metrics\n" {
+	if rec := w.Call("GET", "/metrics", "", ""); rec.Code != 200 || rec.Body.String() != "# metrics\n" {
 		t.Errorf("%d %s", rec.Code, rec.Body)
 	}
 }
 
 // An unknown key is a permanent error. A node that cannot check keys is not.
 func TestNodeThatIsCutOffAcceptsNoKeys(t *testing.T) {
-	w := newWorld(t)
-	w.cutOff.Store(true)
-	for name, key := range map[string]string{"a key": acmeKey, "the admin key": adminKey, "no such key": "gk_none"} {
-		rec := w.call("GET", acmeGitHub+"/token", key, "")
+	w := apitest.NewWorld(t)
+	w.CutOff.Store(true)
+	for name, key := range map[string]string{"a key": apitest.AcmeKey, "the admin key": apitest.AdminKey, "no such key": "gk_none"} {
+		rec := w.Call("GET", apitest.AcmeGitHub+"/token", key, "")
 		if rec.Code != 503 || codeOf(t, rec.Body.String()) != "not_ready" || rec.Header().Get("Retry-After") == "" {
 			t.Errorf("%s: %d %s", name, rec.Code, rec.Body)
 		}
 	}
-	w.cutOff.Store(false)
-	if rec := w.call("GET", acmeGitHub+"/token", acmeKey, ""); rec.Code != 200 {
+	w.CutOff.Store(false)
+	if rec := w.Call("GET", apitest.AcmeGitHub+"/token", apitest.AcmeKey, ""); rec.Code != 200 {
 		t.Errorf("once it hears of them again: %d %s", rec.Code, rec.Body)
 	}
 }
 
 func TestRequestsAreCountedByRouteAndNotByName(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	reg := prometheus.NewRegistry()
-	w.handler = w.new(reg)
-	w.handler = w.new(reg) // a second API on the same registerer counts into the same series
-	w.call("GET", acmeGitHub+"/token", acmeKey, "")
-	w.call("GET", "/v1/accounts/acme/none/token", acmeKey, "")
-	w.call("GET", "/nowhere", acmeKey, "")
+	w.Handler = w.New(reg)
+	w.Handler = w.New(reg) // a second API on the same registerer counts into the same series
+	w.Call("GET", apitest.AcmeGitHub+"/token", apitest.AcmeKey, "")
+	w.Call("GET", "/v1/accounts/acme/none/token", apitest.AcmeKey, "")
+	w.Call("GET", "/nowhere", apitest.AcmeKey, "")
 	families, err := reg.Gather()
 	if err != nil {
 		t.Fatal(err)
@@ -432,15 +433,15 @@ func TestRequestsAreCountedByRouteAndNotByName(t *testing.T) {
 }
 
 func TestIntegrationsInUseAreNotDeleted(t *testing.T) {
-	w := newWorld(t)
-	if rec := w.call("DELETE", "/v1/integrations/slack", adminKey, ""); rec.Code != 409 || codeOf(t, rec.Body.String()) != "integration_in_use" {
+	w := apitest.NewWorld(t)
+	if rec := w.Call("DELETE", "/v1/integrations/slack", apitest.AdminKey, ""); rec.Code != 409 || codeOf(t, rec.Body.String()) != "integration_in_use" {
 		t.Errorf("%d %s", rec.Code, rec.Body)
 	}
-	w.call("DELETE", "/v1/accounts/acme/sl", adminKey, "")
-	if rec := w.call("DELETE", "/v1/integrations/slack", adminKey, ""); rec.Code != 204 || rec.Body.Len() != 0 {
+	w.Call("DELETE", "/v1/accounts/acme/sl", apitest.AdminKey, "")
+	if rec := w.Call("DELETE", "/v1/integrations/slack", apitest.AdminKey, ""); rec.Code != 204 || rec.Body.Len() != 0 {
 		t.Errorf("%d %s", rec.Code, rec.Body)
 	}
-	if rec := w.call("DELETE", "/v1/integrations/slack", adminKey, ""); rec.Code != 404 {
+	if rec := w.Call("DELETE", "/v1/integrations/slack", apitest.AdminKey, ""); rec.Code != 404 {
 		t.Errorf("%d %s", rec.Code, rec.Body)
 	}
 }
@@ -448,15 +449,15 @@ func TestIntegrationsInUseAreNotDeleted(t *testing.T) {
 // Only the registry has bounds for an integration's fields: bounds in two places would
 // contradict each other.
 func TestTheRegistryAloneBoundsAnIntegrationsFields(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	body := func(id int) string {
 		return `{"provider":"github","client_id":"` + strings.Repeat("c", id) + `","client_secret":"` + strings.Repeat("s", 16<<10) + `","redirect_uri":"https://x/` + strings.Repeat("r", 2000) + `"}`
 	}
-	if rec := w.call("PUT", "/v1/integrations/mine", adminKey, body(1024)); rec.Code != 201 {
+	if rec := w.Call("PUT", "/v1/integrations/mine", apitest.AdminKey, body(1024)); rec.Code != 201 {
 		t.Errorf("%d %s", rec.Code, rec.Body)
 	}
-	_, _, refused := w.registry.PutIntegration(t.Context(), "mine", registry.IntegrationSpec{Provider: "github", ClientID: strings.Repeat("c", 1025)}, model.Secret{})
-	rec := w.call("PUT", "/v1/integrations/mine", adminKey, body(1025))
+	_, _, refused := w.Registry.PutIntegration(t.Context(), "mine", registry.IntegrationSpec{Provider: "github", ClientID: strings.Repeat("c", 1025)}, model.Secret{})
+	rec := w.Call("PUT", "/v1/integrations/mine", apitest.AdminKey, body(1025))
 	var p wire.Problem
 	if err := json.Unmarshal(rec.Body.Bytes(), &p); err != nil || rec.Code != 400 || refused == nil || !strings.HasSuffix(refused.Error(), p.Detail) {
 		t.Errorf("%d %s, want what the registry says: %v", rec.Code, rec.Body, refused)
@@ -464,28 +465,28 @@ func TestTheRegistryAloneBoundsAnIntegrationsFields(t *testing.T) {
 }
 
 func TestIntegrationIsShownWithoutItsSecret(t *testing.T) {
-	w := newWorld(t)
-	body := `{"provider":"custom","client_id":"c","client_secret":"` + canary + `","scopes":["a"],"redirect_uri":"https://x/cb","token_url":"https://x/t","pkce":"required"}`
-	if rec := w.call("PUT", "/v1/integrations/mine", adminKey, body); rec.Code != 201 || strings.Contains(rec.Body.String(), canary) {
+	w := apitest.NewWorld(t)
+	body := `{"provider":"custom","client_id":"c","client_secret":"` + apitest.Canary + `","scopes":["a"],"redirect_uri":"https://x/cb","token_url":"https://x/t","pkce":"required"}`
+	if rec := w.Call("PUT", "/v1/integrations/mine", apitest.AdminKey, body); rec.Code != 201 || strings.Contains(rec.Body.String(), apitest.Canary) {
 		t.Fatalf("%d %s", rec.Code, rec.Body)
 	}
-	if rec := w.call("PUT", "/v1/integrations/mine", adminKey, body); rec.Code != 200 {
+	if rec := w.Call("PUT", "/v1/integrations/mine", apitest.AdminKey, body); rec.Code != 200 {
 		t.Errorf("replaced: %d %s", rec.Code, rec.Body)
 	}
-	rec := w.call("GET", "/v1/integrations/mine", adminKey, "")
+	rec := w.Call("GET", "/v1/integrations/mine", apitest.AdminKey, "")
 	var got map[string]any
 	if err := json.Unmarshal(rec.Body.Bytes(), &got); err != nil {
 		t.Fatal(err)
 	}
 	changed := strings.Replace(rec.Body.String(), `"scopes":["a"]`, `"scopes":["a","b"]`, 1)
-	if rec := w.call("PUT", "/v1/integrations/mine", adminKey, changed); rec.Code != 200 || !strings.Contains(rec.Body.String(), `"scopes":["a","b"]`) {
+	if rec := w.Call("PUT", "/v1/integrations/mine", apitest.AdminKey, changed); rec.Code != 200 || !strings.Contains(rec.Body.String(), `"scopes":["a","b"]`) {
 		t.Errorf("what was shown, changed and sent back: %d %s", rec.Code, rec.Body)
 	}
-	mine, _ := w.registry.Integration("mine")
+	mine, _ := w.Registry.Integration("mine")
 	if kept := slices.Sorted(maps.Keys(mine.Overrides)); !slices.Equal(kept, []string{"pkce", "token_url"}) {
 		t.Errorf("settings after that: %v", kept)
 	}
-	if rec := w.call("PUT", "/v1/integrations/another", adminKey, changed); rec.Code != 400 {
+	if rec := w.Call("PUT", "/v1/integrations/another", apitest.AdminKey, changed); rec.Code != 400 {
 		t.Errorf("sent back to another address: %d %s", rec.Code, rec.Body)
 	}
 	if got["token_url"] != "https://x/t" || got["pkce"] != "required" || got["client_secret_set"] != true || got["client_secret"] != nil || got["state"] != "ok" {
@@ -495,8 +496,8 @@ func TestIntegrationIsShownWithoutItsSecret(t *testing.T) {
 
 // TestQuietClusterSendsNothing: only handing out what is stored goes on until the takeover.
 func TestQuietClusterSendsNothing(t *testing.T) {
-	w := newWorld(t)
-	w.quiet = true
+	w := apitest.NewWorld(t)
+	w.Quiet = true
 	outside := map[string]string{
 		"POST /v1/links":           `{"tenant":"acme","integration":"github"}`,
 		"POST /v1/accounts:device": `{"tenant":"acme","integration":"github"}`,
@@ -504,7 +505,7 @@ func TestQuietClusterSendsNothing(t *testing.T) {
 	}
 	ask := func(request, body string) *httptest.ResponseRecorder {
 		method, path, _ := strings.Cut(request, " ")
-		return w.call(method, path, adminKey, body)
+		return w.Call(method, path, apitest.AdminKey, body)
 	}
 	for request, body := range outside {
 		if rec := ask(request, body); rec.Code != http.StatusServiceUnavailable || !strings.Contains(rec.Body.String(), `"reason":"quiet: `) {
@@ -514,15 +515,15 @@ func TestQuietClusterSendsNothing(t *testing.T) {
 	if rec := ask("GET /connect/"+strings.Repeat("a", 43), ""); !strings.Contains(rec.Header().Get("Content-Type"), "text/html") {
 		t.Errorf("a customer with a link gets %d %s", rec.Code, rec.Body)
 	}
-	if rec := ask("GET "+acmeGitHub, ""); rec.Code != http.StatusOK {
+	if rec := ask("GET "+apitest.AcmeGitHub, ""); rec.Code != http.StatusOK {
 		t.Errorf("an account is shown as %d %s", rec.Code, rec.Body)
 	}
-	w.fail = fmt.Errorf("%w: an answer comes from n1", model.ErrOldClusterRuns)
+	w.Fail = fmt.Errorf("%w: an answer comes from n1", model.ErrOldClusterRuns)
 	if rec := ask("POST /v1/takeover", ""); rec.Code != http.StatusConflict || !strings.Contains(rec.Body.String(), "comes from n1") {
 		t.Errorf("while the old cluster runs: %d %s", rec.Code, rec.Body)
 	}
-	w.fail = nil
-	if rec := ask("POST /v1/takeover", ""); rec.Code != http.StatusOK || w.quiet {
+	w.Fail = nil
+	if rec := ask("POST /v1/takeover", ""); rec.Code != http.StatusOK || w.Quiet {
 		t.Errorf("takeover: %d %s", rec.Code, rec.Body)
 	}
 }

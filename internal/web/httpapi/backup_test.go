@@ -5,12 +5,14 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"testing"
+
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 )
 
 // TestBackupThatFailsHalfwayDoesNotLookComplete to programs that know nothing of its format.
 func TestBackupThatFailsHalfwayDoesNotLookComplete(t *testing.T) {
-	w := newWorld(t)
-	server := httptest.NewServer(w.new(nil))
+	w := apitest.NewWorld(t)
+	server := httptest.NewServer(w.New(nil))
 	defer server.Close()
 	get := func(key string) (status int, body string, err error) {
 		req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, server.URL+"/v1/backup", nil)
@@ -26,14 +28,14 @@ func TestBackupThatFailsHalfwayDoesNotLookComplete(t *testing.T) {
 		b, err := io.ReadAll(res.Body)
 		return res.StatusCode, string(b), err
 	}
-	if status, body, err := get(adminKey); status != 200 || body != "a backup" || err != nil {
+	if status, body, err := get(apitest.AdminKey); status != 200 || body != "a backup" || err != nil {
 		t.Errorf("%d, %q, %v", status, body, err)
 	}
-	if status, _, _ := get(acmeKey); status != 403 {
+	if status, _, _ := get(apitest.AcmeKey); status != 403 {
 		t.Errorf("for a tenant's key: %d", status)
 	}
-	w.fail = errSomething
-	if status, body, err := get(adminKey); status != 200 || body != "a backup" || err == nil {
+	w.Fail = apitest.ErrSomething
+	if status, body, err := get(apitest.AdminKey); status != 200 || body != "a backup" || err == nil {
 		t.Errorf("failed halfway: %d, %q, %v", status, body, err)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -38,7 +39,7 @@ func TestBadInputIsRefusedWithItsPlace(t *testing.T) {
 		{"no api key", "POST", "/v1/accounts", account(`{"type":"api_key"}`), `"credentials.api_key" is missing`},
 		{"no password", "POST", "/v1/accounts", account(`{"type":"basic","username":"u"}`), "need username and password"},
 		{"colon in username", "POST", "/v1/accounts", account(`{"type":"basic","username":"u:v","password":"p"}`), "no colon"},
-		{"line break in token", "POST", "/v1/accounts", account(`{"type":"oauth2","access_token":"` + canary + `\nx"}`), `"credentials.access_token" has a line break as character`},
+		{"line break in token", "POST", "/v1/accounts", account(`{"type":"oauth2","access_token":"` + apitest.Canary + `\nx"}`), `"credentials.access_token" has a line break as character`},
 		{"token longer than a refresh may bring", "POST", "/v1/accounts", account(`{"type":"oauth2","refresh_token":"` + strings.Repeat("r", 65537) + `"}`), `"credentials.refresh_token" has 65537 bytes; at most 65536`},
 		{"expires_in 0", "POST", "/v1/accounts", oauth(`"expires_in":0`), `"credentials.expires_in" must be a number of seconds from 1`},
 		{"expires_in negative", "POST", "/v1/accounts", oauth(`"expires_in":-5`), `"credentials.expires_in" must be a number of seconds from 1`},
@@ -51,32 +52,32 @@ func TestBadInputIsRefusedWithItsPlace(t *testing.T) {
 		{"empty scope", "POST", "/v1/accounts", oauth(`"scopes":["a",""]`), `"credentials.scopes[1]"`},
 		{"too many scopes", "POST", "/v1/accounts", oauth(`"scopes":["a"` + strings.Repeat(`,"a"`, 256) + `]`), "257 entries"},
 
-		{"stale generation negative", "POST", acmeGitHub + "/refresh", `{"stale_generation":-1}`, `"stale_generation" must be a whole number`},
-		{"stale generation misspelt", "POST", acmeGitHub + "/refresh", `{"generation":1}`, "Allowed here: stale_generation."},
-		{"stale generation in the query", "POST", acmeGitHub + "/refresh?stale_generation=7", "", `Unknown query parameter "stale_generation". Allowed here: details; send other fields in the body`},
-		{"revoke in the body", "DELETE", acmeGitHub, `{"revoke":"never"}`, "?revoke=auto"},
+		{"stale generation negative", "POST", apitest.AcmeGitHub + "/refresh", `{"stale_generation":-1}`, `"stale_generation" must be a whole number`},
+		{"stale generation misspelt", "POST", apitest.AcmeGitHub + "/refresh", `{"generation":1}`, "Allowed here: stale_generation."},
+		{"stale generation in the query", "POST", apitest.AcmeGitHub + "/refresh?stale_generation=7", "", `Unknown query parameter "stale_generation". Allowed here: details; send other fields in the body`},
+		{"revoke in the body", "DELETE", apitest.AcmeGitHub, `{"revoke":"never"}`, "?revoke=auto"},
 		{"byte order mark", "POST", "/v1/accounts", "\ufeff" + account(`{"type":"client_credentials"}`), "byte order mark"},
 		{"odd name in a path", "GET", "/v1/accounts/acme/a%20b/token", "", "account id has ' ' at byte 1"},
 		{"slash in a name in a path", "GET", "/v1/accounts/acme/a%2Ftoken", "", "account id has '/' at byte 1"},
 		{"dots in a name in a path", "GET", "/v1/accounts/acme/%2e%2e", "", "account id has '.' at byte 0"},
 		{"long name in a path", "GET", "/v1/accounts/" + long + "/a", "", "tenant has 129 bytes"},
-		{"min_ttl rubbish", "GET", acmeGitHub + "/token?min_ttl=soon", "", "duration such as 30s"},
-		{"min_ttl empty", "GET", acmeGitHub + "/token?min_ttl=", "", "duration such as 30s"},
-		{"min_ttl negative", "GET", acmeGitHub + "/token?min_ttl=-1s", "", "between 0s and 24h"},
-		{"min_ttl negative number", "GET", acmeGitHub + "/token?min_ttl=-1", "", "duration such as 30s"},
-		{"min_ttl too long", "GET", acmeGitHub + "/token?min_ttl=25h", "", "between 0s and 24h"},
-		{"min_ttl overflowing", "GET", acmeGitHub + "/token?min_ttl=99999999999999999999", "", "duration such as 30s"},
-		{"min_ttl twice", "GET", acmeGitHub + "/token?min_ttl=1s&min_ttl=2s", "", "Send it once"},
-		{"unknown parameter", "GET", acmeGitHub + "/token?minttl=1s", "", `Unknown query parameter "minttl". Allowed here: min_ttl, details, dpop_method`},
-		{"broken escape", "GET", acmeGitHub + "/token?min_ttl=%zz", "", "not well-formed"},
+		{"min_ttl rubbish", "GET", apitest.AcmeGitHub + "/token?min_ttl=soon", "", "duration such as 30s"},
+		{"min_ttl empty", "GET", apitest.AcmeGitHub + "/token?min_ttl=", "", "duration such as 30s"},
+		{"min_ttl negative", "GET", apitest.AcmeGitHub + "/token?min_ttl=-1s", "", "between 0s and 24h"},
+		{"min_ttl negative number", "GET", apitest.AcmeGitHub + "/token?min_ttl=-1", "", "duration such as 30s"},
+		{"min_ttl too long", "GET", apitest.AcmeGitHub + "/token?min_ttl=25h", "", "between 0s and 24h"},
+		{"min_ttl overflowing", "GET", apitest.AcmeGitHub + "/token?min_ttl=99999999999999999999", "", "duration such as 30s"},
+		{"min_ttl twice", "GET", apitest.AcmeGitHub + "/token?min_ttl=1s&min_ttl=2s", "", "Send it once"},
+		{"unknown parameter", "GET", apitest.AcmeGitHub + "/token?minttl=1s", "", `Unknown query parameter "minttl". Allowed here: min_ttl, details, dpop_method`},
+		{"broken escape", "GET", apitest.AcmeGitHub + "/token?min_ttl=%zz", "", "not well-formed"},
 		{"limit 0", "GET", "/v1/accounts?limit=0", "", "from 1 to 1000"},
 		{"limit 1001", "GET", "/v1/accounts?limit=1001", "", "from 1 to 1000"},
 		{"limit rubbish", "GET", "/v1/providers?limit=ten", "", "from 1 to 1000"},
 		{"cursor rubbish", "GET", "/v1/accounts?cursor=***", "", "Query parameter cursor"},
 		{"cursor made up", "GET", "/v1/accounts?cursor=YQ", "", "Query parameter cursor"},
 		{"cursor of another tenant", "GET", "/v1/accounts?tenant=acme&cursor=Z2xvYmV4L2E", "", "Query parameter cursor"},
-		{"cursor of another list", "GET", acmeGitHub + "/history?cursor=YQ", "", "Query parameter cursor"},
-		{"history from 0", "GET", acmeGitHub + "/history?cursor=MA", "", "Query parameter cursor"},
+		{"cursor of another list", "GET", apitest.AcmeGitHub + "/history?cursor=YQ", "", "Query parameter cursor"},
+		{"history from 0", "GET", apitest.AcmeGitHub + "/history?cursor=MA", "", "Query parameter cursor"},
 		{"odd state", "GET", "/v1/accounts?state=dead", "", "one of pending, active"},
 		{"odd tenant in a filter", "GET", "/v1/accounts?tenant=a%20b", "", "tenant has ' '"},
 		{"odd integration in a filter", "GET", "/v1/accounts?integration=a%20b", "", "integration has ' '"},
@@ -103,10 +104,10 @@ func TestBadInputIsRefusedWithItsPlace(t *testing.T) {
 		{"key that evades its policy", "POST", "/v1/keys", `{"tenant":"acme","permissions":["proxy","tokens:read"],"allow":["GET /a"]}`, "neither tokens:read nor admin"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			w := newWorld(t)
-			stored := func() [3]int { return [3]int{len(w.records), len(w.registry.Integrations()), len(w.registry.Keys())} }
+			w := apitest.NewWorld(t)
+			stored := func() [3]int { return [3]int{len(w.Records), len(w.Registry.Integrations()), len(w.Registry.Keys())} }
 			before := stored()
-			rec := w.call(c.method, c.path, adminKey, c.body)
+			rec := w.Call(c.method, c.path, apitest.AdminKey, c.body)
 			var p wire.Problem
 			if err := json.Unmarshal(rec.Body.Bytes(), &p); err != nil || rec.Code != 400 || p.Code != wire.CodeInvalidRequest {
 				t.Fatalf("%d %s", rec.Code, rec.Body)
@@ -114,7 +115,7 @@ func TestBadInputIsRefusedWithItsPlace(t *testing.T) {
 			if !strings.Contains(p.Detail, c.says) {
 				t.Errorf("says %q, want %q in it", p.Detail, c.says)
 			}
-			if strings.Contains(rec.Body.String(), canary) {
+			if strings.Contains(rec.Body.String(), apitest.Canary) {
 				t.Errorf("repeats a secret: %s", rec.Body)
 			}
 			if stored() != before {
@@ -130,7 +131,7 @@ func TestAnswerToAMissingIntegrationNamesIt(t *testing.T) {
 		"/v1/accounts": newAccountBody("acme", "githbu"),
 		"/v1/links":    `{"tenant":"acme","integration":"githbu"}`,
 	} {
-		rec := newWorld(t).call("POST", path, adminKey, body)
+		rec := apitest.NewWorld(t).Call("POST", path, apitest.AdminKey, body)
 		if rec.Code != 404 || codeOf(t, rec.Body.String()) != wire.CodeNotFound || !strings.Contains(rec.Body.String(), "no integration of the name") {
 			t.Errorf("%s: %d %s", path, rec.Code, rec.Body)
 		}
@@ -148,8 +149,8 @@ func TestUnusualButValidInputIsAccepted(t *testing.T) {
 		"empty strings count absent": `{"type":"api_key","api_key":"k","access_token":"","username":""}`,
 		"a password of everything":   `{"type":"basic","username":"ü","password":"p\u00e4ß:\"\\ 😀"}`,
 	} {
-		w := newWorld(t)
-		rec := w.call("POST", "/v1/accounts", acmeKey, `{"tenant":"acme","id":"a.b_c-d:e@f+g","integration":"github","credentials":`+credentials+`}`)
+		w := apitest.NewWorld(t)
+		rec := w.Call("POST", "/v1/accounts", apitest.AcmeKey, `{"tenant":"acme","id":"a.b_c-d:e@f+g","integration":"github","credentials":`+credentials+`}`)
 		if rec.Code != 201 {
 			t.Errorf("%s: %d %s", name, rec.Code, rec.Body)
 		}
@@ -158,9 +159,9 @@ func TestUnusualButValidInputIsAccepted(t *testing.T) {
 		"": 0, "?min_ttl=30s": 30 * time.Second, "?min_ttl=90": 90 * time.Second, "?min_ttl=1.5h": 90 * time.Minute,
 		"?min_ttl=%33%30s": 30 * time.Second, "?min_ttl=24h": 24 * time.Hour, "?min_ttl=0": 0,
 	} {
-		w := newWorld(t)
-		if rec := w.call("GET", acmeGitHub+"/token"+query, acmeKey, ""); rec.Code != 200 || w.minTTL != want {
-			t.Errorf("%s: %d, %s", query, rec.Code, w.minTTL)
+		w := apitest.NewWorld(t)
+		if rec := w.Call("GET", apitest.AcmeGitHub+"/token"+query, apitest.AcmeKey, ""); rec.Code != 200 || w.MinTTL != want {
+			t.Errorf("%s: %d, %s", query, rec.Code, w.MinTTL)
 		}
 	}
 }
@@ -181,8 +182,8 @@ func TestOnlyPlainJSONBodiesAreAccepted(t *testing.T) {
 		{"Content-Encoding", "gzip", 415},
 		{"Content-Encoding", "identity", 201},
 	} {
-		w := newWorld(t)
-		rec := w.call("POST", "/v1/accounts", acmeKey, body, c.header, c.value)
+		w := apitest.NewWorld(t)
+		rec := w.Call("POST", "/v1/accounts", apitest.AcmeKey, body, c.header, c.value)
 		if rec.Code != c.status || c.status == 415 && codeOf(t, rec.Body.String()) != wire.CodeUnsupportedMediaType {
 			t.Errorf("%s %q: %d %s", c.header, c.value, rec.Code, rec.Body)
 		}
@@ -190,13 +191,13 @@ func TestOnlyPlainJSONBodiesAreAccepted(t *testing.T) {
 }
 
 func TestAuthorizationHeaderForms(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	for value, want := range map[string]int{
-		"Bearer " + acmeKey: 200, "bearer " + acmeKey: 200, "BEARER  " + acmeKey: 200,
-		acmeKey: 401, "Basic " + acmeKey: 401, "Bearer": 401, "Bearer ": 401, "Bearer" + acmeKey: 401,
-		"Bearer " + acmeKey + " x": 401, "Bearer " + strings.ToUpper(acmeKey): 401,
+		"Bearer " + apitest.AcmeKey: 200, "bearer " + apitest.AcmeKey: 200, "BEARER  " + apitest.AcmeKey: 200,
+		apitest.AcmeKey: 401, "Basic " + apitest.AcmeKey: 401, "Bearer": 401, "Bearer ": 401, "Bearer" + apitest.AcmeKey: 401,
+		"Bearer " + apitest.AcmeKey + " x": 401, "Bearer " + strings.ToUpper(apitest.AcmeKey): 401,
 	} {
-		if rec := w.call("GET", acmeGitHub, "", "", "Authorization", value); rec.Code != want {
+		if rec := w.Call("GET", apitest.AcmeGitHub, "", "", "Authorization", value); rec.Code != want {
 			t.Errorf("%q: %d", value, rec.Code)
 		}
 	}

@@ -15,12 +15,13 @@ import (
 	"github.com/grantd/grantd/internal/audit"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/web/httpapi"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/prometheus/client_golang/prometheus"
 )
 
 // oneToken always returns the same token, at no cost.
 type oneToken struct {
-	*fakeAccounts
+	*apitest.FakeAccounts
 	token model.Token
 }
 
@@ -36,21 +37,21 @@ type unaudited struct{ httpapi.Audit }
 func (unaudited) Took(audit.Entry) {}
 
 func benchHandler(b *testing.B) http.Handler {
-	w := newWorld(b)
+	w := apitest.NewWorld(b)
 	return httpapi.New(httpapi.Deps{
-		Registry: w.registry, KeysCurrent: func() bool { return true }, Audit: unaudited{}, Connect: w.fakeConnect,
+		Registry: w.Registry, KeysCurrent: func() bool { return true }, Audit: unaudited{}, Connect: w.FakeConnect,
 		Accounts: oneToken{token: model.Token{Kind: model.KindOAuth2, Secret: model.NewSecret(strings.Repeat("t", 1024)),
 			TokenType: "Bearer", ExpiresAt: time.Now().Add(time.Hour), Scopes: []string{"read", "write"}, Generation: 7}},
 	}, httpapi.Options{Registerer: prometheus.NewRegistry(), Logger: slog.New(slog.NewTextHandler(io.Discard, nil))})
 }
 
-const benchPath = acmeGitHub + "/token?min_ttl=30s"
+const benchPath = apitest.AcmeGitHub + "/token?min_ttl=30s"
 
 // BenchmarkTokenHandler is the handler alone, without a connection.
 func BenchmarkTokenHandler(b *testing.B) {
 	h := benchHandler(b)
 	r := httptest.NewRequest("GET", benchPath, nil)
-	r.Header.Set("Authorization", "Bearer "+acmeKey)
+	r.Header.Set("Authorization", "Bearer "+apitest.AcmeKey)
 	w := &discard{h: http.Header{}}
 	b.ReportAllocs()
 	for b.Loop() {
@@ -78,7 +79,7 @@ func BenchmarkTokenOverHTTP(b *testing.B) {
 	h := benchHandler(b)
 	rec := httptest.NewRecorder()
 	r := httptest.NewRequest("GET", benchPath, nil)
-	r.Header.Set("Authorization", "Bearer "+acmeKey)
+	r.Header.Set("Authorization", "Bearer "+apitest.AcmeKey)
 	h.ServeHTTP(rec, r)
 	body := rec.Body.Bytes()
 	bare := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
@@ -131,7 +132,7 @@ func (l *traffic) run(b *testing.B, n int) time.Duration {
 		wg.Go(func() {
 			for range n / connections {
 				req, _ := http.NewRequest("GET", l.url, nil)
-				req.Header.Set("Authorization", "Bearer "+acmeKey)
+				req.Header.Set("Authorization", "Bearer "+apitest.AcmeKey)
 				res, err := l.client.Do(req)
 				if err != nil {
 					b.Error(err)

@@ -8,13 +8,14 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/client/js"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 )
 
 // TestComponentStaysSmall holds what docs/connect/component.md promises.
 func TestComponentStaysSmall(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	get := func(header ...string) (*http.Response, []byte) {
-		rec := w.call("GET", "/connections.js", "", "", header...)
+		rec := w.Call("GET", "/connections.js", "", "", header...)
 		return rec.Result(), rec.Body.Bytes()
 	}
 	plain, body := get()

@@ -19,6 +19,7 @@ import (
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/internal/web/httpapi"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -40,9 +41,9 @@ func someEvents() []model.Event {
 }
 
 // list reads events as JSON.
-func (w *world) list(t *testing.T, key, query string) wire.EventList {
+func list(w *apitest.World, t *testing.T, key, query string) wire.EventList {
 	t.Helper()
-	rec := w.call("GET", "/v1/events?"+query, key, "", "Accept", "application/json")
+	rec := w.Call("GET", "/v1/events?"+query, key, "", "Accept", "application/json")
 	var l wire.EventList
 	if err := json.Unmarshal(rec.Body.Bytes(), &l); err != nil || rec.Code != 200 {
 		t.Fatalf("%s: %d %s", query, rec.Code, rec.Body)
@@ -59,35 +60,35 @@ func idsOf(l wire.EventList) string {
 }
 
 func TestKeysSeeTheEventsInTheirScope(t *testing.T) {
-	w := newWorld(t)
-	ops := w.key(t, access.Key{Tenant: wire.All, Integrations: []string{"slack"}, Permissions: []string{wire.PermAccountsRead}})
-	w.events.Add(1, someEvents()...)
+	w := apitest.NewWorld(t)
+	ops := w.Key(t, access.Key{Tenant: wire.All, Integrations: []string{"slack"}, Permissions: []string{wire.PermAccountsRead}})
+	w.Events.Add(1, someEvents()...)
 	for _, c := range []struct{ key, query, want string }{
-		{adminKey, "", "acme-gh acme-sl globex-gh acme github slack"},
-		{acmeKey, "", "acme-gh acme-sl acme"},
-		{acmeBoss, "", "acme-gh acme-sl acme"},
-		{globexKey, "", "globex-gh"},
-		{githubKey, "", "acme-gh acme"},
-		{agentKey, "", "acme-gh"},
+		{apitest.AdminKey, "", "acme-gh acme-sl globex-gh acme github slack"},
+		{apitest.AcmeKey, "", "acme-gh acme-sl acme"},
+		{apitest.AcmeBoss, "", "acme-gh acme-sl acme"},
+		{apitest.GlobexKey, "", "globex-gh"},
+		{apitest.GithubKey, "", "acme-gh acme"},
+		{apitest.AgentKey, "", "acme-gh"},
 		{ops, "", "acme-sl slack"},
-		{acmeKey, "&tenant=globex", ""},
-		{acmeKey, "&account=globex/gh", ""},
-		{githubKey, "&integration=slack", ""},
-		{acmeKey, "&types=integration:misconfigured", ""},
-		{adminKey, "&tenant=acme", "acme-gh acme-sl acme"},
-		{adminKey, "&account=acme/gh", "acme-gh"},
-		{adminKey, "&integration=slack", "acme-sl slack"},
-		{adminKey, "&types=integrated_account:created,integration:recovered", "acme-gh globex-gh acme slack"},
-		{adminKey, "&types=integrated_account:created&tenant=globex", "globex-gh"},
+		{apitest.AcmeKey, "&tenant=globex", ""},
+		{apitest.AcmeKey, "&account=globex/gh", ""},
+		{apitest.GithubKey, "&integration=slack", ""},
+		{apitest.AcmeKey, "&types=integration:misconfigured", ""},
+		{apitest.AdminKey, "&tenant=acme", "acme-gh acme-sl acme"},
+		{apitest.AdminKey, "&account=acme/gh", "acme-gh"},
+		{apitest.AdminKey, "&integration=slack", "acme-sl slack"},
+		{apitest.AdminKey, "&types=integrated_account:created,integration:recovered", "acme-gh globex-gh acme slack"},
+		{apitest.AdminKey, "&types=integrated_account:created&tenant=globex", "globex-gh"},
 	} {
-		if got := idsOf(w.list(t, c.key, "after=start"+c.query)); got != c.want {
+		if got := idsOf(list(w, t, c.key, "after=start"+c.query)); got != c.want {
 			t.Errorf("%s, %q: %q, want %q", c.key, c.query, got, c.want)
 		}
 	}
-	if rec := w.call("GET", "/v1/events", readerKey, ""); rec.Code != http.StatusForbidden {
+	if rec := w.Call("GET", "/v1/events", apitest.ReaderKey, ""); rec.Code != http.StatusForbidden {
 		t.Errorf("without accounts:read: %d", rec.Code)
 	}
-	all := w.list(t, adminKey, "after=0")
+	all := list(w, t, apitest.AdminKey, "after=0")
 	want := wire.Event{
 		ID: "acme-gh", Type: "integrated_account:created", Timestamp: wire.At(noon),
 		Data: wire.EventData{Tenant: "acme", Account: "acme/gh", Integration: "github", State: "active", Reason: "r", Generation: 3},
@@ -103,59 +104,59 @@ func TestKeysSeeTheEventsInTheirScope(t *testing.T) {
 // TestPositionsRevealNothing: a key must not learn how much happens to other tenants, not
 // even from gaps between positions.
 func TestPositionsRevealNothing(t *testing.T) {
-	w := newWorld(t)
-	before := w.list(t, acmeKey, "")
+	w := apitest.NewWorld(t)
+	before := list(w, t, apitest.AcmeKey, "")
 	for range 300 {
-		w.events.Add(0, someEvents()[2])
+		w.Events.Add(0, someEvents()[2])
 	}
-	w.events.Change(0, func(o *feedtest.Outbox) { o.First, o.All = 101, o.All[100:] })
+	w.Events.Change(0, func(o *feedtest.Outbox) { o.First, o.All = 101, o.All[100:] })
 	gap := func(key string) wire.Event {
 		t.Helper()
-		l := w.list(t, key, "limit=1&after="+before.Next)
+		l := list(w, t, key, "limit=1&after="+before.Next)
 		if len(l.Events) != 1 || l.Events[0].Type != wire.EventGap || l.Events[0].ID != "" {
 			t.Fatalf("%s: %+v", key, l)
 		}
 		return l.Events[0]
 	}
-	if e := gap(acmeKey); e.Data != (wire.EventData{}) {
+	if e := gap(apitest.AcmeKey); e.Data != (wire.EventData{}) {
 		t.Errorf("a tenant's key learns of a gap %+v", e)
 	}
-	if e := gap(adminKey); e.Data.Lost != 100 {
+	if e := gap(apitest.AdminKey); e.Data.Lost != 100 {
 		t.Errorf("an operator learns of a gap %+v", e)
 	}
 }
 
 func TestEventListWaitsForTheFirstEvent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t)
+		w := apitest.NewWorld(t)
 		start := time.Now()
-		empty := w.list(t, acmeKey, "wait=30s")
+		empty := list(w, t, apitest.AcmeKey, "wait=30s")
 		if len(empty.Events) != 0 || time.Since(start) != 30*time.Second {
 			t.Errorf("%+v after %v", empty, time.Since(start))
 		}
 		go func() {
 			time.Sleep(10 * time.Second)
-			w.events.Add(1, someEvents()[2], someEvents()[0])
+			w.Events.Add(1, someEvents()[2], someEvents()[0])
 		}()
 		start = time.Now()
-		l := w.list(t, acmeKey, "wait=30s&after="+empty.Next)
+		l := list(w, t, apitest.AcmeKey, "wait=30s&after="+empty.Next)
 		if took := time.Since(start); idsOf(l) != "acme-gh" || took < 10*time.Second || took > 11*time.Second {
 			t.Errorf("%+v after %v", l, took)
 		}
-		if l = w.list(t, acmeKey, "after="+l.Next); len(l.Events) != 0 || l.Next == "" {
+		if l = list(w, t, apitest.AcmeKey, "after="+l.Next); len(l.Events) != 0 || l.Next == "" {
 			t.Errorf("twice: %+v", l)
 		}
-		first := w.list(t, adminKey, "after=start&limit=1")
-		second := w.list(t, adminKey, "after="+first.Next)
+		first := list(w, t, apitest.AdminKey, "after=start&limit=1")
+		second := list(w, t, apitest.AdminKey, "after="+first.Next)
 		if idsOf(first) != "globex-gh" || idsOf(second) != "acme-gh" {
 			t.Errorf("page by page: %q, %q", idsOf(first), idsOf(second))
 		}
 		// A node that stops answers with the events so far.
 		go func() {
 			time.Sleep(time.Second)
-			w.feed.Close()
+			w.Feed.Close()
 		}()
-		rec := w.call("GET", "/v1/events?wait=30s", acmeKey, "", "Accept", "application/json")
+		rec := w.Call("GET", "/v1/events?wait=30s", apitest.AcmeKey, "", "Accept", "application/json")
 		if rec.Code != 200 && rec.Code != 503 {
 			t.Errorf("%d %s", rec.Code, rec.Body)
 		}
@@ -163,23 +164,23 @@ func TestEventListWaitsForTheFirstEvent(t *testing.T) {
 }
 
 func TestInvalidEventRequestsAreRefused(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	for _, query := range []string{
 		"after=nonsense", "after=17", "types=nonsense", "types=a,b", "tenant=a%2Fb", "account=gh", "integration=%00",
 		"wait=soon", "wait=-1s", "wait=2m", "limit=0", "limit=1001", "nonsense=1", "after=a&after=b", "after=" + strings.Repeat("A", 1<<16),
 	} {
-		rec := w.call("GET", "/v1/events?"+query, acmeKey, "", "Accept", "application/json")
+		rec := w.Call("GET", "/v1/events?"+query, apitest.AcmeKey, "", "Accept", "application/json")
 		if rec.Code != http.StatusBadRequest {
 			t.Errorf("%.40s: %d %s", query, rec.Code, rec.Body)
 		}
 	}
-	if rec := w.call("GET", "/v1/events", acmeKey, "", "Last-Event-ID", "nonsense"); rec.Code != http.StatusBadRequest {
+	if rec := w.Call("GET", "/v1/events", apitest.AcmeKey, "", "Last-Event-ID", "nonsense"); rec.Code != http.StatusBadRequest {
 		t.Errorf("header: %d", rec.Code)
 	}
-	if rec := w.call("GET", "/v1/events?wait=3s", acmeKey, ""); rec.Code != http.StatusBadRequest {
+	if rec := w.Call("GET", "/v1/events?wait=3s", apitest.AcmeKey, ""); rec.Code != http.StatusBadRequest {
 		t.Errorf("a stream does not know wait: %d", rec.Code)
 	}
-	if n := w.feed.Counters().Open.Load(); n != 0 {
+	if n := w.Feed.Counters().Open.Load(); n != 0 {
 		t.Errorf("%d streams are left open", n)
 	}
 }
@@ -203,10 +204,10 @@ func (p *pipe) Accept() (net.Conn, error) {
 func (p *pipe) Close() error   { close(p.done); return nil }
 func (p *pipe) Addr() net.Addr { return &net.TCPAddr{} }
 
-// serve serves the world's API and returns a client for it.
-func (w *world) serve(t *testing.T) *http.Client {
+// serveWorld serves the world's API and returns a client for it.
+func serveWorld(w *apitest.World, t *testing.T) *http.Client {
 	p := &pipe{conns: make(chan net.Conn), done: make(chan struct{})}
-	server := httpapi.Server(w.handler)
+	server := httpapi.Server(w.Handler)
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
@@ -304,15 +305,15 @@ func (r *reader) event() (e wire.Event, ok bool) {
 
 func TestStreamContinuesAfterABreak(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t)
-		c := w.serve(t)
-		r := follow(t, c, acmeKey, "", "")
+		w := apitest.NewWorld(t)
+		c := serveWorld(w, t)
+		r := follow(t, c, apitest.AcmeKey, "", "")
 		first := r.next()
 		if first.Get("id") == "" || first.Has("data") {
 			t.Errorf("at first comes %v", first)
 		}
 		nothingYet := r.id
-		w.events.Add(1, someEvents()...)
+		w.Events.Add(1, someEvents()...)
 		var got []string
 		for range 3 {
 			e, _ := r.event()
@@ -335,9 +336,9 @@ func TestStreamContinuesAfterABreak(t *testing.T) {
 		}
 		_ = r.res.Body.Close()
 		synctest.Wait() // the node has noticed it, because it counts the streams of a key
-		w.events.Add(2, model.Event{ID: "while away", Type: model.EventReactivated, Ref: model.Ref{Tenant: "acme", ID: "sl"}})
+		w.Events.Add(2, model.Event{ID: "while away", Type: model.EventReactivated, Ref: model.Ref{Tenant: "acme", ID: "sl"}})
 		for name, again := range map[string]*reader{
-			"header": follow(t, c, acmeKey, "after="+nothingYet, behind), "query": follow(t, c, acmeKey, "after="+behind, ""), "quiet": follow(t, c, acmeKey, "", r.id),
+			"header": follow(t, c, apitest.AcmeKey, "after="+nothingYet, behind), "query": follow(t, c, apitest.AcmeKey, "after="+behind, ""), "quiet": follow(t, c, apitest.AcmeKey, "", r.id),
 		} {
 			if e, _ := again.event(); e.ID != "while away" {
 				t.Errorf("%s: after the break comes %+v", name, e)
@@ -349,29 +350,29 @@ func TestStreamContinuesAfterABreak(t *testing.T) {
 
 func TestStreamEndsWithItsKeyAndWithTheNode(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t)
-		c := w.serve(t)
-		deleted, goesOn := follow(t, c, acmeKey, "", ""), follow(t, c, adminKey, "", "")
+		w := apitest.NewWorld(t)
+		c := serveWorld(w, t)
+		deleted, goesOn := follow(t, c, apitest.AcmeKey, "", ""), follow(t, c, apitest.AdminKey, "", "")
 		deleted.next()
 		goesOn.next()
 		begin := time.Now()
-		if err := w.registry.DeleteKey(t.Context(), "acme"); err != nil {
+		if err := w.Registry.DeleteKey(t.Context(), "acme"); err != nil {
 			t.Fatal(err)
 		}
 		if m := deleted.next(); m != nil || time.Since(begin) > 3*time.Second {
 			t.Errorf("%v after its key was deleted: %v", time.Since(begin), m)
 		}
-		w.events.Add(0, someEvents()...)
+		w.Events.Add(0, someEvents()...)
 		if e, ok := goesOn.event(); !ok || e.ID != "acme-gh" {
 			t.Errorf("the other one: %+v, %v", e, ok)
 		}
-		w.feed.Close()
+		w.Feed.Close()
 		for e, ok := goesOn.event(); ok; e, ok = goesOn.event() {
 			if !slices.ContainsFunc(someEvents(), func(have model.Event) bool { return have.ID == e.ID }) {
 				t.Errorf("at the end comes %+v", e)
 			}
 		}
-		if n := w.feed.Counters().Open.Load(); n != 0 {
+		if n := w.Feed.Counters().Open.Load(); n != 0 {
 			t.Errorf("%d streams are open", n)
 		}
 	})
@@ -379,25 +380,25 @@ func TestStreamEndsWithItsKeyAndWithTheNode(t *testing.T) {
 
 func TestStuckReaderIsDisconnected(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t)
-		c := w.serve(t)
-		stuck := follow(t, c, adminKey, "", "")
+		w := apitest.NewWorld(t)
+		c := serveWorld(w, t)
+		stuck := follow(t, c, apitest.AdminKey, "", "")
 		stuck.next()
 		for i := range 5000 {
-			w.events.Add(0, model.Event{ID: fmt.Sprint(i), Type: model.EventCreated, Ref: model.Ref{Tenant: "acme", ID: "gh"}, Integration: strings.Repeat("x", 100)})
+			w.Events.Add(0, model.Event{ID: fmt.Sprint(i), Type: model.EventCreated, Ref: model.Ref{Tenant: "acme", ID: "gh"}, Integration: strings.Repeat("x", 100)})
 		}
 		synctest.Wait()
-		read := w.events.Reads.Load()
+		read := w.Events.Reads.Load()
 		time.Sleep(20 * time.Second)
-		if n := w.events.Reads.Load(); n != read || n > 20 {
+		if n := w.Events.Reads.Load(); n != read || n > 20 {
 			t.Errorf("nobody reads, and the outbox was read %d times, then %d", read, n)
 		}
-		if n := w.feed.Counters().Open.Load(); n != 1 {
+		if n := w.Feed.Counters().Open.Load(); n != 1 {
 			t.Errorf("%d streams are open: a reader may be slow", n)
 		}
 		time.Sleep(15 * time.Second)
 		synctest.Wait()
-		if n := w.feed.Counters().Open.Load(); n != 0 {
+		if n := w.Feed.Counters().Open.Load(); n != 0 {
 			t.Errorf("%d streams are open, of a reader that does not read", n)
 		}
 	})
@@ -405,10 +406,10 @@ func TestStuckReaderIsDisconnected(t *testing.T) {
 
 func TestHTTP2StreamOutlivesTheWriteTimeout(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c := newWorld(t).serve(t)
+		c := serveWorld(apitest.NewWorld(t), t)
 		c.Transport.(*http.Transport).Protocols = new(http.Protocols)
 		c.Transport.(*http.Transport).Protocols.SetUnencryptedHTTP2(true)
-		r := follow(t, c, acmeKey, "", "")
+		r := follow(t, c, apitest.AcmeKey, "", "")
 		if r.res.ProtoMajor != 2 {
 			t.Fatal(r.res.Proto)
 		}
@@ -426,7 +427,7 @@ func TestClientThatDoesNotReadIsDisconnected(t *testing.T) {
 		"HTTP/2":   "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\x00\x00\x00\x04\x00\x00\x00\x00\x00", // and settings, which are answered
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			dial := newWorld(t).serve(t).Transport.(*http.Transport).DialContext
+			dial := serveWorld(apitest.NewWorld(t), t).Transport.(*http.Transport).DialContext
 			conn, err := dial(t.Context(), "", "")
 			if err != nil {
 				t.Fatal(err)
@@ -446,34 +447,34 @@ func TestClientThatDoesNotReadIsDisconnected(t *testing.T) {
 
 func TestStreamsAreLimitedForEachTenant(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t)
-		c := w.serve(t)
+		w := apitest.NewWorld(t)
+		c := serveWorld(w, t)
 		for range 2 {
-			follow(t, c, acmeKey, "", "")
+			follow(t, c, apitest.AcmeKey, "", "")
 		}
-		follow(t, c, acmeBoss, "", "")
-		if rec := w.call("GET", "/v1/events", acmeBoss, "", "Accept", "application/json"); rec.Code != http.StatusServiceUnavailable {
+		follow(t, c, apitest.AcmeBoss, "", "")
+		if rec := w.Call("GET", "/v1/events", apitest.AcmeBoss, "", "Accept", "application/json"); rec.Code != http.StatusServiceUnavailable {
 			t.Errorf("more than half of the node's streams: %d %s", rec.Code, rec.Body)
 		}
-		follow(t, c, adminKey, "", "")
+		follow(t, c, apitest.AdminKey, "", "")
 	})
 }
 
 func TestStreamsAreLimitedForEachKeyAndNode(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t)
-		c := w.serve(t)
+		w := apitest.NewWorld(t)
+		c := serveWorld(w, t)
 		for range 3 {
-			follow(t, c, acmeKey, "", "")
+			follow(t, c, apitest.AcmeKey, "", "")
 		}
-		rec := w.call("GET", "/v1/events", acmeKey, "")
+		rec := w.Call("GET", "/v1/events", apitest.AcmeKey, "")
 		if rec.Code != http.StatusTooManyRequests || !strings.Contains(rec.Body.String(), `"too_many_streams"`) || rec.Header().Get("Retry-After") == "" {
 			t.Errorf("%d %s", rec.Code, rec.Body)
 		}
 		for range 2 {
-			follow(t, c, globexKey, "", "")
+			follow(t, c, apitest.GlobexKey, "", "")
 		}
-		rec = w.call("GET", "/v1/events", globexKey, "")
+		rec = w.Call("GET", "/v1/events", apitest.GlobexKey, "")
 		if rec.Code != http.StatusServiceUnavailable || !strings.Contains(rec.Body.String(), `"overloaded"`) {
 			t.Errorf("%d %s", rec.Code, rec.Body)
 		}

@@ -13,6 +13,7 @@ import (
 	"testing/synctest"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -23,7 +24,7 @@ func aLine(tenant, id string) string {
 
 // TestEachLineOfAnImportIsAnswered: a bad line stops no other.
 func TestEachLineOfAnImportIsAnswered(t *testing.T) {
-	w, c := newWorld(t), newContract(t)
+	w, c := apitest.NewWorld(t), newContract(t)
 	lines := []struct{ text, want string }{
 		{aLine("acme", "one"), "created"},
 		{"", ""},
@@ -42,7 +43,7 @@ func TestEachLineOfAnImportIsAnswered(t *testing.T) {
 		body.WriteString(l.text + "\n")
 	}
 	for _, query := range []string{"?dry_run=true", ""} {
-		rec := w.call("POST", "/v1/accounts:import"+query, adminKey, strings.TrimSuffix(body.String(), "\n"))
+		rec := w.Call("POST", "/v1/accounts:import"+query, apitest.AdminKey, strings.TrimSuffix(body.String(), "\n"))
 		results := json.NewDecoder(rec.Body)
 		for i, l := range lines {
 			if l.want == "" {
@@ -72,21 +73,21 @@ func TestEachLineOfAnImportIsAnswered(t *testing.T) {
 		if results.More() {
 			t.Error("there are more results than lines")
 		}
-		if _, stored := w.records[model.Ref{Tenant: "acme", ID: "one"}]; stored != (query == "") {
+		if _, stored := w.Records[model.Ref{Tenant: "acme", ID: "one"}]; stored != (query == "") {
 			t.Errorf("%q: the account is stored: %v", query, stored)
 		}
 	}
-	if n := len(w.audit.entries); n != 3 { // two accounts, and the request
-		t.Errorf("%d entries in the audit log: %+v", n, w.audit.entries)
+	if n := len(w.Audit.Recorded); n != 3 { // two accounts, and the request
+		t.Errorf("%d entries in the audit log: %+v", n, w.Audit.Recorded)
 	}
 }
 
 func TestImportIsInTheScopeOfItsKey(t *testing.T) {
-	w := newWorld(t)
-	if rec := w.call("POST", "/v1/accounts:import", readerKey, aLine("acme", "one")); rec.Code != http.StatusForbidden {
+	w := apitest.NewWorld(t)
+	if rec := w.Call("POST", "/v1/accounts:import", apitest.ReaderKey, aLine("acme", "one")); rec.Code != http.StatusForbidden {
 		t.Errorf("without the permission: %d %s", rec.Code, rec.Body)
 	}
-	rec := w.call("POST", "/v1/accounts:import", acmeKey, aLine("globex", "one")+"\n"+aLine("acme", "two"))
+	rec := w.Call("POST", "/v1/accounts:import", apitest.AcmeKey, aLine("globex", "one")+"\n"+aLine("acme", "two"))
 	if got := rec.Body.String(); strings.Count(got, `"not_found"`) != 1 || strings.Count(got, `"created"`) != 1 {
 		t.Errorf("got %s", got)
 	}
@@ -98,15 +99,15 @@ type importing struct {
 	res  *http.Response
 }
 
-func (w *world) beginImport(t *testing.T, first string) importing {
+func beginImport(w *apitest.World, t *testing.T, first string) importing {
 	t.Helper()
 	from, to := io.Pipe()
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, "http://grantd.test/v1/accounts:import", from)
 	if err != nil {
 		t.Fatal(err)
 	}
-	req.Header.Set("Authorization", "Bearer "+adminKey)
-	client := w.serve(t)
+	req.Header.Set("Authorization", "Bearer "+apitest.AdminKey)
+	client := serveWorld(w, t)
 	go func() { _, _ = io.WriteString(to, first+"\n") }()
 	res, err := client.Do(req)
 	if err != nil {
@@ -117,7 +118,7 @@ func (w *world) beginImport(t *testing.T, first string) importing {
 
 func TestResultsComeWhileTheBodyIsSent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		i := newWorld(t).beginImport(t, aLine("acme", "a0"))
+		i := beginImport(apitest.NewWorld(t), t, aLine("acme", "a0"))
 		results := json.NewDecoder(i.res.Body)
 		for n := range 5 {
 			var r wire.ImportResult
@@ -136,12 +137,12 @@ func TestResultsComeWhileTheBodyIsSent(t *testing.T) {
 }
 
 func TestBodyOfAnImportBreaksOff(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	body := io.MultiReader(strings.NewReader(aLine("acme", "one")+"\n"+aLine("acme", "two")[:50]), iotest.ErrReader(io.ErrUnexpectedEOF))
 	r := httptest.NewRequest(http.MethodPost, "/v1/accounts:import", body)
-	r.Header.Set("Authorization", "Bearer "+adminKey)
+	r.Header.Set("Authorization", "Bearer "+apitest.AdminKey)
 	rec := httptest.NewRecorder()
-	w.handler.ServeHTTP(rec, r)
+	w.Handler.ServeHTTP(rec, r)
 	first, last, _ := strings.Cut(rec.Body.String(), "\n")
 	if !strings.Contains(first, `"result":"created"`) || !strings.Contains(last, `"line":2,`) || !strings.Contains(last, "broke off") {
 		t.Errorf("got %s", rec.Body)
@@ -151,7 +152,7 @@ func TestBodyOfAnImportBreaksOff(t *testing.T) {
 // TestCallerWhoDoesNotReadHoldsTheImport: otherwise the results would fill the memory.
 func TestCallerWhoDoesNotReadHoldsTheImport(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		i := newWorld(t).beginImport(t, aLine("acme", "a"))
+		i := beginImport(apitest.NewWorld(t), t, aLine("acme", "a"))
 		sent := 0
 		ended := make(chan struct{})
 		go func() {

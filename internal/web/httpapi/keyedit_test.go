@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -16,68 +17,68 @@ const workerPath = "/v1/keys/worker"
 
 func keyValue(n byte) string { return fmt.Sprintf("%x", sha256.Sum256([]byte{n})) }
 
-func (w *world) putWorker(t *testing.T, value, more string, status int) {
+func putWorker(w *apitest.World, t *testing.T, value, more string, status int) {
 	t.Helper()
-	rec := w.call("PUT", workerPath, adminKey, `{"tenant":"acme","permissions":["keys:mint","proxy"],"key":"`+value+`"`+more+`}`)
+	rec := w.Call("PUT", workerPath, apitest.AdminKey, `{"tenant":"acme","permissions":["keys:mint","proxy"],"key":"`+value+`"`+more+`}`)
 	if rec.Code != status || strings.Contains(rec.Body.String(), value) {
 		t.Fatalf("%d %s; want %d, without the value", rec.Code, rec.Body, status)
 	}
 }
 
-func (w *world) accepts(t *testing.T, want bool, keys ...string) {
+func accepts(w *apitest.World, t *testing.T, want bool, keys ...string) {
 	t.Helper()
 	for i, key := range keys {
-		if rec := w.call("GET", "/v1/installation", key, ""); (rec.Code == 200) != want {
+		if rec := w.Call("GET", "/v1/installation", key, ""); (rec.Code == 200) != want {
 			t.Errorf("key %d gets %d", i, rec.Code)
 		}
 	}
 }
 
-func (w *world) mintedBy(t *testing.T, parent string) string {
+func mintedBy(w *apitest.World, t *testing.T, parent string) string {
 	t.Helper()
-	return answerAs[wire.MintedKey](t, w.call("POST", "/v1/keys:mint", parent, `{"ttl":"24h"}`), 201).Secret.Reveal()
+	return answerAs[wire.MintedKey](t, w.Call("POST", "/v1/keys:mint", parent, `{"ttl":"24h"}`), 201).Secret.Reveal()
 }
 
 func TestRotatedKeyWorksUntilTheOverlapEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w, a, b, c := newWorld(t), keyValue(1), keyValue(2), keyValue(3)
+		w, a, b, c := apitest.NewWorld(t), keyValue(1), keyValue(2), keyValue(3)
 		previousUsed := func(want bool) {
 			t.Helper()
-			if p := answerAs[wire.Key](t, w.call("GET", workerPath, adminKey, ""), 200).Previous; p.LastUsedAt.IsZero() == want {
+			if p := answerAs[wire.Key](t, w.Call("GET", workerPath, apitest.AdminKey, ""), 200).Previous; p.LastUsedAt.IsZero() == want {
 				t.Errorf("the previous value is %+v", p)
 			}
 		}
-		w.putWorker(t, a, "", 201)
-		minted := w.mintedBy(t, a)
-		w.putWorker(t, b, `,"overlap":"1h"`, 200)
-		w.accepts(t, true, b)
+		putWorker(w, t, a, "", 201)
+		minted := mintedBy(w, t, a)
+		putWorker(w, t, b, `,"overlap":"1h"`, 200)
+		accepts(w, t, true, b)
 		previousUsed(false)
 		time.Sleep(59 * time.Minute)
-		w.putWorker(t, b, `,"overlap":"1h"`, 200) // A repetition does not extend the overlap.
-		w.putWorker(t, c, "", 400)
-		w.accepts(t, true, a, b, minted)
+		putWorker(w, t, b, `,"overlap":"1h"`, 200) // A repetition does not extend the overlap.
+		putWorker(w, t, c, "", 400)
+		accepts(w, t, true, a, b, minted)
 		previousUsed(true)
 		time.Sleep(time.Minute)
-		w.accepts(t, false, a, minted, c)
+		accepts(w, t, false, a, minted, c)
 
-		w.putWorker(t, c, "", 200)
+		putWorker(w, t, c, "", 200)
 		previousUsed(false)
-		w.putWorker(t, b, "", 200)
-		w.accepts(t, true, b, c)
-		w.putWorker(t, b, `,"overlap":"0s"`, 200)
-		w.accepts(t, false, c)
-		w.putWorker(t, a, "", 200)
-		w.call("DELETE", workerPath, adminKey, "")
-		w.accepts(t, false, a, b, c)
+		putWorker(w, t, b, "", 200)
+		accepts(w, t, true, b, c)
+		putWorker(w, t, b, `,"overlap":"0s"`, 200)
+		accepts(w, t, false, c)
+		putWorker(w, t, a, "", 200)
+		w.Call("DELETE", workerPath, apitest.AdminKey, "")
+		accepts(w, t, false, a, b, c)
 	})
 }
 
 func TestGeneratedKeyCanBeRotated(t *testing.T) {
-	w := newWorld(t)
-	old := answerAs[wire.CreatedKey](t, w.call("POST", "/v1/keys", adminKey, `{"tenant":"acme","permissions":["proxy"],"require_user":true}`), 201)
-	next := answerAs[wire.CreatedKey](t, w.call("POST", "/v1/keys/"+old.ID+"/rotate", acmeBoss, ""), 200)
-	w.accepts(t, true, old.Secret.Reveal(), next.Secret.Reveal())
-	if k := answerAs[wire.Key](t, w.call("GET", "/v1/keys/"+old.ID, adminKey, ""), 200); !reflect.DeepEqual(k.Edit(), old.Edit()) {
+	w := apitest.NewWorld(t)
+	old := answerAs[wire.CreatedKey](t, w.Call("POST", "/v1/keys", apitest.AdminKey, `{"tenant":"acme","permissions":["proxy"],"require_user":true}`), 201)
+	next := answerAs[wire.CreatedKey](t, w.Call("POST", "/v1/keys/"+old.ID+"/rotate", apitest.AcmeBoss, ""), 200)
+	accepts(w, t, true, old.Secret.Reveal(), next.Secret.Reveal())
+	if k := answerAs[wire.Key](t, w.Call("GET", "/v1/keys/"+old.ID, apitest.AdminKey, ""), 200); !reflect.DeepEqual(k.Edit(), old.Edit()) {
 		t.Errorf("the key is now %+v", k)
 	}
 }
@@ -94,52 +95,52 @@ func TestMintedKeysEndWhenTheirParentIsNarrowed(t *testing.T) {
 		`["keys:mint","proxy"],"max_rate":5`:              false,
 	} {
 		t.Run(change, func(t *testing.T) {
-			w := newWorld(t)
-			w.putWorker(t, keyValue(1), "", 201)
-			minted := w.mintedBy(t, keyValue(1))
-			answerAs[any](t, w.call("PUT", workerPath, adminKey, `{"tenant":"acme","permissions":`+change+`}`), 200)
-			w.accepts(t, true, keyValue(1))
-			w.accepts(t, stays, minted)
+			w := apitest.NewWorld(t)
+			putWorker(w, t, keyValue(1), "", 201)
+			minted := mintedBy(w, t, keyValue(1))
+			answerAs[any](t, w.Call("PUT", workerPath, apitest.AdminKey, `{"tenant":"acme","permissions":`+change+`}`), 200)
+			accepts(w, t, true, keyValue(1))
+			accepts(w, t, stays, minted)
 		})
 	}
 }
 
 func TestChangesOfKeysStayWithinTheCallersRights(t *testing.T) {
-	w := newWorld(t)
-	w.putWorker(t, keyValue(1), "", 201)
-	brief := body(t, w.call("POST", "/v1/keys", adminKey, `{"tenant":"acme","permissions":["admin"],"ttl":"1h"}`))["key"].(string)
+	w := apitest.NewWorld(t)
+	putWorker(w, t, keyValue(1), "", 201)
+	brief := body(t, w.Call("POST", "/v1/keys", apitest.AdminKey, `{"tenant":"acme","permissions":["admin"],"ttl":"1h"}`))["key"].(string)
 	const usual = `{"tenant":"acme","permissions":["proxy"]`
 	for _, c := range []struct {
 		caller, method, path, body string
 		status                     int
 	}{
-		{acmeBoss, "PUT", workerPath, usual + `}`, 200},
-		{acmeKey, "PUT", workerPath, usual + `}`, 403},
-		{acmeBoss, "PUT", "/v1/keys/globex", usual + `}`, 404},
-		{acmeBoss, "PUT", "/v1/keys/none", usual + `}`, 404},
-		{acmeBoss, "GET", "/v1/keys/globex", "", 404},
-		{acmeBoss, "POST", "/v1/keys/globex/rotate", "", 404},
+		{apitest.AcmeBoss, "PUT", workerPath, usual + `}`, 200},
+		{apitest.AcmeKey, "PUT", workerPath, usual + `}`, 403},
+		{apitest.AcmeBoss, "PUT", "/v1/keys/globex", usual + `}`, 404},
+		{apitest.AcmeBoss, "PUT", "/v1/keys/none", usual + `}`, 404},
+		{apitest.AcmeBoss, "GET", "/v1/keys/globex", "", 404},
+		{apitest.AcmeBoss, "POST", "/v1/keys/globex/rotate", "", 404},
 		{brief, "POST", workerPath + "/rotate", "", 403},
 		{brief, "PUT", workerPath, usual + `,"ttl":"1m"}`, 403},
-		{adminKey, "PUT", workerPath, `{"tenant":"*","permissions":["proxy"]}`, 400},
-		{adminKey, "PUT", "/v1/keys/admin-previous", usual + `}`, 400},
-		{adminKey, "PUT", "/v1/keys/twin", usual + `,"key":"` + keyValue(1) + `"}`, 400},
-		{adminKey, "PUT", "/v1/keys/weak", usual + `,"key":"hunter2"}`, 400},
-		{acmeBoss, "PUT", "/v1/installation", `{"name":"a"}`, 403},
-		{acmeBoss, "GET", "/v1/setup", "", 403},
-		{acmeBoss, "POST", "/v1/setup:plan", `{"set":"a"}`, 403},
-		{acmeBoss, "POST", "/v1/setup:manage", `{"set":"a","kind":"keys","id":"worker"}`, 403},
+		{apitest.AdminKey, "PUT", workerPath, `{"tenant":"*","permissions":["proxy"]}`, 400},
+		{apitest.AdminKey, "PUT", "/v1/keys/admin-previous", usual + `}`, 400},
+		{apitest.AdminKey, "PUT", "/v1/keys/twin", usual + `,"key":"` + keyValue(1) + `"}`, 400},
+		{apitest.AdminKey, "PUT", "/v1/keys/weak", usual + `,"key":"hunter2"}`, 400},
+		{apitest.AcmeBoss, "PUT", "/v1/installation", `{"name":"a"}`, 403},
+		{apitest.AcmeBoss, "GET", "/v1/setup", "", 403},
+		{apitest.AcmeBoss, "POST", "/v1/setup:plan", `{"set":"a"}`, 403},
+		{apitest.AcmeBoss, "POST", "/v1/setup:manage", `{"set":"a","kind":"keys","id":"worker"}`, 403},
 	} {
-		if rec := w.call(c.method, c.path, c.caller, c.body); rec.Code != c.status {
+		if rec := w.Call(c.method, c.path, c.caller, c.body); rec.Code != c.status {
 			t.Errorf("%s %s %s: %d %s", c.method, c.path, c.body, rec.Code, rec.Body)
 		}
 	}
 }
 
 func TestSecondKeyOfANameComesWithAWarning(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	for want := range 2 {
-		k := answerAs[wire.CreatedKey](t, w.call("POST", "/v1/keys", adminKey, `{"name":"worker","tenant":"acme","permissions":["proxy"]}`), 201)
+		k := answerAs[wire.CreatedKey](t, w.Call("POST", "/v1/keys", apitest.AdminKey, `{"name":"worker","tenant":"acme","permissions":["proxy"]}`), 201)
 		if len(k.Warnings) != want {
 			t.Errorf("key %d has the warnings %q", want+1, k.Warnings)
 		}
@@ -148,12 +149,12 @@ func TestSecondKeyOfANameComesWithAWarning(t *testing.T) {
 
 func TestEndedValueOfAKeyDoesNotHideTheAdminKey(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t)
-		w.putWorker(t, keyValue(1), "", 201)
-		w.putWorker(t, keyValue(2), `,"overlap":"1m"`, 200)
-		answerAs[any](t, w.call("PUT", "/v1/keys/admin", adminKey, `{"key":"`+keyValue(1)+`"}`), 400)
+		w := apitest.NewWorld(t)
+		putWorker(w, t, keyValue(1), "", 201)
+		putWorker(w, t, keyValue(2), `,"overlap":"1m"`, 200)
+		answerAs[any](t, w.Call("PUT", "/v1/keys/admin", apitest.AdminKey, `{"key":"`+keyValue(1)+`"}`), 400)
 		time.Sleep(time.Minute)
-		answerAs[any](t, w.call("PUT", "/v1/keys/admin", adminKey, `{"key":"`+keyValue(1)+`"}`), 200)
-		w.accepts(t, true, keyValue(1))
+		answerAs[any](t, w.Call("PUT", "/v1/keys/admin", apitest.AdminKey, `{"key":"`+keyValue(1)+`"}`), 200)
+		accepts(w, t, true, keyValue(1))
 	})
 }

@@ -1,40 +1,29 @@
 package httpapi_test
 
 import (
-	"bytes"
 	"encoding/json"
-	"image"
 	"image/png"
 	"net/http"
 	"strings"
 	"testing"
 
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
-// logoFile returns a PNG file.
-func logoFile(t *testing.T, width, height int) string {
-	t.Helper()
-	var b bytes.Buffer
-	if err := png.Encode(&b, image.NewGray(image.Rect(0, 0, width, height))); err != nil {
-		t.Fatal(err)
-	}
-	return b.String()
-}
-
 func TestALogoIsStoredAndServedAsAPicture(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	const path = "/v1/integrations/github"
 	integration := func(method, path, body string, header ...string) (in wire.Integration) {
 		t.Helper()
-		rec := w.call(method, path, adminKey, body, header...)
+		rec := w.Call(method, path, apitest.AdminKey, body, header...)
 		if err := json.Unmarshal(rec.Body.Bytes(), &in); err != nil || rec.Code >= 300 {
 			t.Fatalf("%s %s: %d %s", method, path, rec.Code, rec.Body)
 		}
 		return in
 	}
-	first := integration("PUT", path+"/logo", logoFile(t, 400, 200), "Content-Type", "image/jpeg").Logo
-	rec := w.call("GET", first.Path, "", "")
+	first := integration("PUT", path+"/logo", apitest.LogoFile(t, 400, 200), "Content-Type", "image/jpeg").Logo
+	rec := w.Call("GET", first.Path, "", "")
 	if size, err := png.DecodeConfig(rec.Body); err != nil || size.Width != 128 || size.Height != 64 || first.Width != 128 {
 		t.Errorf("%+v is served as %+v, %v", first, size, err)
 	}
@@ -45,15 +34,15 @@ func TestALogoIsStoredAndServedAsAPicture(t *testing.T) {
 	}
 
 	// A program reads the integration, changes it, and sends all of it back.
-	changed := strings.Replace(w.call("GET", path, adminKey, "").Body.String(), "{", `{"description":"Your code",`, 1)
+	changed := strings.Replace(w.Call("GET", path, apitest.AdminKey, "").Body.String(), "{", `{"description":"Your code",`, 1)
 	if in := integration("PUT", path, changed); in.Logo == nil || *in.Logo != *first || in.Description != "Your code" {
 		t.Errorf("after a change, the integration is %+v", in)
 	}
 	integration("PUT", path+"~acme", strings.Replace(strings.Replace(changed, `"description":"Your code",`, "", 1), `"id":"github",`, "", 1))
 	var session wire.Session
 	var list wire.ConnectableList
-	_ = json.Unmarshal(w.call("POST", "/v1/sessions", adminKey, `{"tenant":"acme","integrations":["github"],"allow":["connect"]}`).Body.Bytes(), &session)
-	_ = json.Unmarshal(w.call("GET", "/v1/session/integrations", session.Key.Reveal(), "").Body.Bytes(), &list)
+	_ = json.Unmarshal(w.Call("POST", "/v1/sessions", apitest.AdminKey, `{"tenant":"acme","integrations":["github"],"allow":["connect"]}`).Body.Bytes(), &session)
+	_ = json.Unmarshal(w.Call("GET", "/v1/session/integrations", session.Key.Reveal(), "").Body.Bytes(), &list)
 	if got := list.Integrations; len(got) != 1 || got[0].Description != "Your code" || !strings.HasPrefix(got[0].LogoURL, "http") || !strings.HasSuffix(got[0].LogoURL, first.Path) {
 		t.Errorf("a tenant with its own integration sees %+v", got)
 	}
@@ -63,22 +52,22 @@ func TestALogoIsStoredAndServedAsAPicture(t *testing.T) {
 		status                 int
 		says                   string
 	}{
-		{adminKey, `<svg xmlns="http://www.w3.org/2000/svg"/>`, "image/png", 400, "SVG"},
-		{adminKey, "", "image/png", 400, "empty"},
-		{adminKey, "--b\r\n", "multipart/form-data; boundary=b", 415, "--data-binary"},
-		{adminKey, strings.Repeat("x", wire.MaxLogoUpload+1), "image/png", 413, "1 MiB"},
-		{acmeKey, logoFile(t, 8, 8), "image/png", 403, ""},
+		{apitest.AdminKey, `<svg xmlns="http://www.w3.org/2000/svg"/>`, "image/png", 400, "SVG"},
+		{apitest.AdminKey, "", "image/png", 400, "empty"},
+		{apitest.AdminKey, "--b\r\n", "multipart/form-data; boundary=b", 415, "--data-binary"},
+		{apitest.AdminKey, strings.Repeat("x", wire.MaxLogoUpload+1), "image/png", 413, "1 MiB"},
+		{apitest.AcmeKey, apitest.LogoFile(t, 8, 8), "image/png", 403, ""},
 	} {
-		if rec := w.call("PUT", path+"/logo", c.key, c.body, "Content-Type", c.contentType); rec.Code != c.status || !strings.Contains(rec.Body.String(), c.says) {
+		if rec := w.Call("PUT", path+"/logo", c.key, c.body, "Content-Type", c.contentType); rec.Code != c.status || !strings.Contains(rec.Body.String(), c.says) {
 			t.Errorf("%.20q: %d %s", c.body, rec.Code, rec.Body)
 		}
 	}
 
-	served := func(l *wire.Logo) bool { return w.call("GET", l.Path, "", "").Code == http.StatusOK }
+	served := func(l *wire.Logo) bool { return w.Call("GET", l.Path, "", "").Code == http.StatusOK }
 	if !served(first) {
 		t.Error("a refused upload has removed the logo")
 	}
-	second := integration("PUT", path+"/logo", logoFile(t, 8, 8)).Logo
+	second := integration("PUT", path+"/logo", apitest.LogoFile(t, 8, 8)).Logo
 	if served(first) || !served(second) {
 		t.Error("the second logo has not replaced the first")
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/access"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -18,8 +19,8 @@ const (
 )
 
 // mcp sends a message as an MCP client does.
-func (w *world) mcp(path, key, message string) *httptest.ResponseRecorder {
-	return w.call("POST", path, key, message, "Accept", "application/json, text/event-stream", "Content-Type", "application/json")
+func mcp(w *apitest.World, path, key, message string) *httptest.ResponseRecorder {
+	return w.Call("POST", path, key, message, "Accept", "application/json, text/event-stream", "Content-Type", "application/json")
 }
 
 func TestOnlyAKeyWithAConfirmURLIsOfferedLinks(t *testing.T) {
@@ -37,24 +38,24 @@ func TestOnlyAKeyWithAConfirmURLIsOfferedLinks(t *testing.T) {
 	} {
 		for _, state := range []model.State{model.StateNeedsReauth, model.StateDisconnected} {
 			t.Run(name+", "+string(state), func(t *testing.T) {
-				w := newWorld(t)
-				account := w.records[model.Ref{Tenant: "acme", ID: "gh"}]
+				w := apitest.NewWorld(t)
+				account := w.Records[model.Ref{Tenant: "acme", ID: "gh"}]
 				account.State, account.User, tc.key.Tenant = state, tc.user, "acme"
-				key := w.key(t, tc.key)
-				for path, method := range map[string]string{acmeGitHub + "/token": "GET", acmeGitHub + "/refresh": "POST", "/v1/proxy/acme/gh/user": "GET"} {
-					rec := w.call(method, path, key, "")
+				key := w.Key(t, tc.key)
+				for path, method := range map[string]string{apitest.AcmeGitHub + "/token": "GET", apitest.AcmeGitHub + "/refresh": "POST", "/v1/proxy/acme/gh/user": "GET"} {
+					rec := w.Call(method, path, key, "")
 					if _, offered := body(t, rec)["link"]; rec.Code != 409 || offered != tc.offered {
 						t.Errorf("%s: %d %s", path, rec.Code, rec.Body)
 					}
 				}
 				for _, message := range []string{mcpOpening, mcpListing, mcpCalling} {
-					rec := w.mcp("/v1/proxy/acme/gh/", key, message)
+					rec := mcp(w, "/v1/proxy/acme/gh/", key, message)
 					offered := strings.Contains(rec.Body.String(), "/connect/")
 					if rec.Code != 200 || body(t, rec)["result"] == nil || offered != (tc.offered && message == mcpCalling) {
 						t.Errorf("%s: %d %s", message, rec.Code, rec.Body)
 					}
 				}
-				for _, made := range w.fakeConnect.created {
+				for _, made := range w.FakeConnect.Created {
 					if !tc.offered || made.ConfirmURL != confirmURL || made.Ref != account.Ref || made.User != tc.key.User {
 						t.Errorf("this link was made: %+v", made)
 					}
@@ -65,7 +66,7 @@ func TestOnlyAKeyWithAConfirmURLIsOfferedLinks(t *testing.T) {
 }
 
 func TestSearchForAMissingAccountOffersALinkForItsUser(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	permissions := []string{wire.PermTokensRead, wire.PermLinksCreate}
 	for _, tc := range []struct {
 		name    string
@@ -80,22 +81,22 @@ func TestSearchForAMissingAccountOffersALinkForItsUser(t *testing.T) {
 		{"no confirm_url", access.Key{}, false},
 	} {
 		tc.key.Tenant, tc.key.Permissions = "acme", permissions
-		rec := w.call("GET", "/v1/accounts:find?integration=github&user=ada", w.key(t, tc.key), "")
+		rec := w.Call("GET", "/v1/accounts:find?integration=github&user=ada", w.Key(t, tc.key), "")
 		if _, offered := body(t, rec)["link"]; rec.Code != 404 || offered != tc.offered {
 			t.Errorf("%s: %d %s", tc.name, rec.Code, rec.Body)
 		}
 	}
-	for _, made := range w.fakeConnect.created {
-		if made.User != "ada" || made.Ref != w.fakeConnect.created[0].Ref {
+	for _, made := range w.FakeConnect.Created {
+		if made.User != "ada" || made.Ref != w.FakeConnect.Created[0].Ref {
 			t.Errorf("this link was made: %+v", made)
 		}
 	}
 }
 
 func TestGatewayRefusesAKeyWithoutInvitingToSignIn(t *testing.T) {
-	w := newWorld(t)
-	for key, want := range map[string]string{"gk_ended": "unauthorized", acmeKey: "forbidden", adminKey: "one tenant"} {
-		rec := w.mcp("/v1/mcp", key, mcpOpening)
+	w := apitest.NewWorld(t)
+	for key, want := range map[string]string{"gk_ended": "unauthorized", apitest.AcmeKey: "forbidden", apitest.AdminKey: "one tenant"} {
+		rec := mcp(w, "/v1/mcp", key, mcpOpening)
 		if rec.Code != 200 || !strings.Contains(rec.Body.String(), want) || !strings.Contains(rec.Body.String(), "-32600") || rec.Header().Get("WWW-Authenticate") != "" {
 			t.Errorf("%s: %d %s", want, rec.Code, rec.Body)
 		}
@@ -103,17 +104,17 @@ func TestGatewayRefusesAKeyWithoutInvitingToSignIn(t *testing.T) {
 }
 
 // checkMCP compares the answers of /v1/mcp with the document.
-func (c *contract) checkMCP(t *testing.T, w *world) {
+func (c *contract) checkMCP(t *testing.T, w *apitest.World) {
 	t.Helper()
 	for _, message := range []string{mcpListing, `{"jsonrpc":"2.0","method":"notifications/initialized"}`, `[]`} {
-		c.check(t, "POST", "/v1/mcp", message, w.mcp("/v1/mcp", acmeBoss, message))
+		c.check(t, "POST", "/v1/mcp", message, mcp(w, "/v1/mcp", apitest.AcmeBoss, message))
 	}
-	c.check(t, "POST", "/v1/mcp", mcpListing, w.mcp("/v1/mcp?tools=some", acmeBoss, mcpListing))
-	session := w.mcp("/v1/mcp", acmeBoss, mcpOpening).Header().Get("Mcp-Session-Id")
-	w.gateway.Close(t.Context()) // Streams then end at once.
+	c.check(t, "POST", "/v1/mcp", mcpListing, mcp(w, "/v1/mcp?tools=some", apitest.AcmeBoss, mcpListing))
+	session := mcp(w, "/v1/mcp", apitest.AcmeBoss, mcpOpening).Header().Get("Mcp-Session-Id")
+	w.Gateway.Close(t.Context()) // Streams then end at once.
 	for _, method := range []string{"GET", "DELETE"} {
 		for _, id := range []string{session, "unknown"} {
-			c.check(t, method, "/v1/mcp", "", w.call(method, "/v1/mcp", acmeBoss, "", "Accept", "text/event-stream", "Mcp-Session-Id", id))
+			c.check(t, method, "/v1/mcp", "", w.Call(method, "/v1/mcp", apitest.AcmeBoss, "", "Accept", "text/event-stream", "Mcp-Session-Id", id))
 		}
 	}
 }

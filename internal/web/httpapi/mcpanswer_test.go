@@ -5,13 +5,14 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/internal/registry/access"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
 // TestMCPClientWithoutAValidKeyIsNotInvitedToSignIn: after a 401, such clients register
 // themselves with OAuth. Other callers get the 401 that they know.
 func TestMCPClientWithoutAValidKeyIsNotInvitedToSignIn(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	const path = "/v1/proxy/acme/files/"
 	both := []string{"Accept", "application/json, text/event-stream", "Content-Type", "application/json"}
 	later := []string{"Accept", "text/event-stream", "Mcp-Protocol-Version", "2025-11-25"}
@@ -32,7 +33,7 @@ func TestMCPClientWithoutAValidKeyIsNotInvitedToSignIn(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			for _, key := range []string{"gk_ended", ""} {
-				rec := w.call(tc.method, path, key, tc.body, tc.headers...)
+				rec := w.Call(tc.method, path, key, tc.body, tc.headers...)
 				if rec.Code != tc.status || !strings.Contains(rec.Body.String(), tc.want) || !strings.Contains(rec.Body.String(), "unauthorized") {
 					t.Errorf("key %q: %d %s", key, rec.Code, rec.Body)
 				}
@@ -46,8 +47,8 @@ func TestMCPClientWithoutAValidKeyIsNotInvitedToSignIn(t *testing.T) {
 
 // TestMCPClientHearsThatThereIsNoAccount: it would take 404 for the end of its session.
 func TestMCPClientHearsThatThereIsNoAccount(t *testing.T) {
-	w := newWorld(t)
-	key := w.key(t, access.Key{Tenant: "globex", Permissions: []string{wire.PermProxy}})
+	w := apitest.NewWorld(t)
+	key := w.Key(t, access.Key{Tenant: "globex", Permissions: []string{wire.PermProxy}})
 	const message = `{"jsonrpc":"2.0","id":1,"method":"initialize"}`
 	for _, tc := range []struct {
 		body, accept string
@@ -57,7 +58,7 @@ func TestMCPClientHearsThatThereIsNoAccount(t *testing.T) {
 		{`{"jsonrpc":"2.0","method":"notifications/initialized"}`, "application/json, text/event-stream", 404},
 		{message, "application/json", 404},
 	} {
-		rec := w.call("POST", "/v1/proxy/acme/nosuch/", key, tc.body, "Accept", tc.accept, "Content-Type", "application/json")
+		rec := w.Call("POST", "/v1/proxy/acme/nosuch/", key, tc.body, "Accept", tc.accept, "Content-Type", "application/json")
 		if rec.Code != tc.status || !strings.Contains(rec.Body.String(), `"code":"not_found"`) || rec.Header().Get("Grantd-Error") != "not_found" {
 			t.Errorf("%s: %d %s", tc.body, rec.Code, rec.Body)
 		}

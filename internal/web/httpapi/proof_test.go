@@ -9,23 +9,24 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 )
 
 func TestTokenComesWithADPoPProof(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	ref := model.Ref{Tenant: "acme", ID: "gh"}
 	const query = "?min_ttl=1m&dpop_method=GET&dpop_url=https%3A%2F%2Fapi.example%2Fx%3Fa&dpop_nonce=n"
-	if rec := w.call("GET", acmeGitHub+"/token"+query, acmeKey, ""); rec.Code != 400 || !strings.Contains(rec.Body.String(), "not bound to a key") {
+	if rec := w.Call("GET", apitest.AcmeGitHub+"/token"+query, apitest.AcmeKey, ""); rec.Code != 400 || !strings.Contains(rec.Body.String(), "not bound to a key") {
 		t.Errorf("a bearer token: %d %s", rec.Code, rec.Body)
 	}
-	w.fakeAccounts.bind(ref)
-	rec := w.call("GET", acmeGitHub+"/token"+query, acmeKey, "")
+	w.FakeAccounts.Bind(ref)
+	rec := w.Call("GET", apitest.AcmeGitHub+"/token"+query, apitest.AcmeKey, "")
 	got := body(t, rec)
 	want := "proof github " + got["access_token"].(string) + " GET https://api.example/x?a n"
-	if rec.Code != 200 || got["token_type"] != "DPoP" || got["dpop_proof"] != want || w.minTTL != time.Minute {
+	if rec.Code != 200 || got["token_type"] != "DPoP" || got["dpop_proof"] != want || w.MinTTL != time.Minute {
 		t.Errorf("%d %s, want the proof %q", rec.Code, rec.Body, want)
 	}
-	if got := body(t, w.call("GET", acmeGitHub+"/token", acmeKey, "")); got["dpop_proof"] != nil {
+	if got := body(t, w.Call("GET", apitest.AcmeGitHub+"/token", apitest.AcmeKey, "")); got["dpop_proof"] != nil {
 		t.Errorf("a proof that nobody asked for: %v", got)
 	}
 	for _, bad := range []url.Values{
@@ -36,20 +37,13 @@ func TestTokenComesWithADPoPProof(t *testing.T) {
 		{"dpop_method": {"GET"}, "dpop_url": {"https://api.example/" + strings.Repeat("x", 5000)}},
 		{"dpop_method": {"GET", "POST"}, "dpop_url": {"https://api.example/"}},
 	} {
-		if rec := w.call("GET", acmeGitHub+"/token?"+bad.Encode(), acmeKey, ""); rec.Code != 400 {
+		if rec := w.Call("GET", apitest.AcmeGitHub+"/token?"+bad.Encode(), apitest.AcmeKey, ""); rec.Code != 400 {
 			t.Errorf("%v: %d %s", bad, rec.Code, rec.Body)
 		}
 	}
-	if rec := w.call("GET", "/v1/accounts/globex/gh/token"+query, acmeKey, ""); rec.Code != 404 {
+	if rec := w.Call("GET", "/v1/accounts/globex/gh/token"+query, apitest.AcmeKey, ""); rec.Code != 404 {
 		t.Errorf("another tenant's account: %d", rec.Code)
 	}
-}
-
-// bind makes the account's token one that is bound to a key.
-func (f *fakeAccounts) bind(ref model.Ref) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	f.records[ref].TokenType = "DPoP"
 }
 
 func body(t *testing.T, rec *httptest.ResponseRecorder) map[string]any {

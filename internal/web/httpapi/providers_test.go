@@ -4,17 +4,18 @@ import (
 	"encoding/json"
 	"testing"
 
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
 func TestEveryProviderIsShownWhole(t *testing.T) {
-	w := newWorld(t)
-	facts, err := builtin()
+	w := apitest.NewWorld(t)
+	facts, err := apitest.Builtin()
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, p := range facts.List() {
-		rec := w.call("GET", "/v1/providers/"+p.ID, adminKey, "")
+		rec := w.Call("GET", "/v1/providers/"+p.ID, apitest.AdminKey, "")
 		var got wire.Provider
 		if err := json.Unmarshal(rec.Body.Bytes(), &got); err != nil || got.Origin != "builtin" || got.TokenURL != p.TokenURL || got.AccessTokenLifetime != int64(p.AccessTokenLifetime.Seconds()) || len(got.Sources) == 0 {
 			t.Errorf("%s is shown as %+v, %v", p.ID, got, err)
@@ -23,10 +24,10 @@ func TestEveryProviderIsShownWhole(t *testing.T) {
 }
 
 func TestProvidersAreFoundByTheirNames(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	for _, name := range []string{"github", "GitHub", "SLACK"} {
-		if rec := w.call("GET", "/v1/providers/"+name, acmeKey, ""); rec.Code != 200 {
-			t.Errorf("%s: %s", name, textOf(rec))
+		if rec := w.Call("GET", "/v1/providers/"+name, apitest.AcmeKey, ""); rec.Code != 200 {
+			t.Errorf("%s: %s", name, apitest.TextOf(rec))
 		}
 	}
 }

@@ -1,7 +1,6 @@
 package httpapi_test
 
 import (
-	"context"
 	"fmt"
 	"net/http"
 	"slices"
@@ -11,42 +10,27 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
-func (f *fakeAccounts) Retry(_ context.Context, ref model.Ref) (model.Account, error) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	r, err := f.get(ref)
-	if err == nil {
-		err = map[string]error{"old-leader": model.ErrEarlierVersion, "no-leader": model.ErrNotOwner}[ref.ID]
-	}
-	if err != nil {
-		return model.Account{}, err
-	}
-	if r.State == model.StateNeedsReauth {
-		r.NextRefreshAt = time.Now()
-	}
-	return r.Account, nil
-}
-
 // refuseAll adds accounts of acme at github, and has all accounts refused in 1999.
-func (w *world) refuseAll(more ...string) *world {
+func refuseAll(w *apitest.World, more ...string) *apitest.World {
 	for _, id := range more {
-		w.seed("acme", id, "github")
+		w.Seed("acme", id, "github")
 	}
-	for _, r := range w.records {
+	for _, r := range w.Records {
 		r.State, r.Reason = model.StateNeedsReauth, "invalid_grant"
 		r.RefusedSince, r.NextRefreshAt = time.Date(1999, 6, 1, 0, 0, 0, 0, time.UTC), time.Time{}
 	}
 	return w
 }
 
-func (w *world) wantRetries(t *testing.T, key, query string, status int, says, scheduled string) {
+func wantRetries(w *apitest.World, t *testing.T, key, query string, status int, says, scheduled string) {
 	t.Helper()
-	rec := w.call("POST", "/v1/accounts:retry?"+query, key, "")
+	rec := w.Call("POST", "/v1/accounts:retry?"+query, key, "")
 	var got []string
-	for ref, r := range w.records {
+	for ref, r := range w.Records {
 		if !r.NextRefreshAt.IsZero() {
 			got = append(got, ref.String())
 		}
@@ -63,41 +47,41 @@ func TestRetryOfManyTriesOnlyWhatItSelectsAndTheKeySees(t *testing.T) {
 		status          int
 		says, scheduled string
 	}{
-		{adminKey, github, 200, `"scheduled":2`, "acme/gh globex/gh"},
-		{adminKey, github + "&dry_run=true", 200, `"scheduled":2`, ""},
-		{adminKey, github + "&tenant=globex&refused_since=1999-01-01T00:00:00Z", 200, `"scheduled":1`, "globex/gh"},
-		{adminKey, github + "&refused_since=2000-01-01T00:00:00Z", 200, `"scheduled":0`, ""},
-		{acmeKey, github, 200, `"scheduled":1`, "acme/gh"},
-		{acmeKey, github + "&tenant=globex", 200, `"scheduled":0`, ""},
-		{readerKey, github, 403, wire.PermAccountsWrite, ""},
-		{githubKey, "integration=slack", 404, "not_found", ""},
-		{adminKey, "integration=gihtub", 404, "not_found", ""},
-		{adminKey, "tenant=acme", 400, "incident or integration", ""},
-		{adminKey, "incident=other", 400, "No integration has this incident", ""},
-		{adminKey, github + "&tenant=", 400, "tenant is empty", ""},
-		{adminKey, github + "&dry_run", 400, "dry_run is empty", ""},
-		{adminKey, github + "&dry_run=perhaps", 400, "true or false", ""},
-		{adminKey, github + "&dryrun=true", 400, "Unknown", ""},
+		{apitest.AdminKey, github, 200, `"scheduled":2`, "acme/gh globex/gh"},
+		{apitest.AdminKey, github + "&dry_run=true", 200, `"scheduled":2`, ""},
+		{apitest.AdminKey, github + "&tenant=globex&refused_since=1999-01-01T00:00:00Z", 200, `"scheduled":1`, "globex/gh"},
+		{apitest.AdminKey, github + "&refused_since=2000-01-01T00:00:00Z", 200, `"scheduled":0`, ""},
+		{apitest.AcmeKey, github, 200, `"scheduled":1`, "acme/gh"},
+		{apitest.AcmeKey, github + "&tenant=globex", 200, `"scheduled":0`, ""},
+		{apitest.ReaderKey, github, 403, wire.PermAccountsWrite, ""},
+		{apitest.GithubKey, "integration=slack", 404, "not_found", ""},
+		{apitest.AdminKey, "integration=gihtub", 404, "not_found", ""},
+		{apitest.AdminKey, "tenant=acme", 400, "incident or integration", ""},
+		{apitest.AdminKey, "incident=other", 400, "No integration has this incident", ""},
+		{apitest.AdminKey, github + "&tenant=", 400, "tenant is empty", ""},
+		{apitest.AdminKey, github + "&dry_run", 400, "dry_run is empty", ""},
+		{apitest.AdminKey, github + "&dry_run=perhaps", 400, "true or false", ""},
+		{apitest.AdminKey, github + "&dryrun=true", 400, "Unknown", ""},
 	} {
-		newWorld(t).refuseAll().wantRetries(t, c.key, c.query, c.status, c.says, c.scheduled)
+		wantRetries(refuseAll(apitest.NewWorld(t)), t, c.key, c.query, c.status, c.says, c.scheduled)
 	}
 	users := newUsersWorld(t)
-	users.refuseAll().wantRetries(t, users.callers["bob's key"], "integration=mail", 200, `"scheduled":0,"pending":0,"impossible":0`, "")
-	users.wantRetries(t, users.callers["bob's key"], github, 200, `"scheduled":1`, "acme/bobs")
-	if rec := users.call("POST", "/v1/accounts:retry?"+github, adminKey, `{"dry_run":true}`); rec.Code != http.StatusBadRequest {
+	wantRetries(refuseAll(users.World), t, users.callers["bob's key"], "integration=mail", 200, `"scheduled":0,"pending":0,"impossible":0`, "")
+	wantRetries(users.World, t, users.callers["bob's key"], github, 200, `"scheduled":1`, "acme/bobs")
+	if rec := users.Call("POST", "/v1/accounts:retry?"+github, apitest.AdminKey, `{"dry_run":true}`); rec.Code != http.StatusBadRequest {
 		t.Errorf("dry_run in the body: %d %s", rec.Code, rec.Body)
 	}
 }
 
 func TestRetryOfManyGoesOnPastAccountsThatGetNone(t *testing.T) {
-	w := newWorld(t).refuseAll("old-leader", "spent")
-	w.records[model.Ref{Tenant: "acme", ID: "spent"}].Reason = model.ReasonMayBeSpent
-	w.wantRetries(t, acmeKey, "integration=github", 200, `earlier version":1,"the refresh token may have been used already":1`, "acme/gh")
-	w.wantRetries(t, acmeKey, "integration=github", 200, `"scheduled":0,"pending":1,"impossible":2`, "acme/gh")
-	if rec := w.call("POST", "/v1/accounts/acme/old-leader/retry", acmeKey, ""); rec.Code != http.StatusConflict || body(t, rec)["reason"] != wire.ReasonEarlierVersion {
+	w := refuseAll(apitest.NewWorld(t), "old-leader", "spent")
+	w.Records[model.Ref{Tenant: "acme", ID: "spent"}].Reason = model.ReasonMayBeSpent
+	wantRetries(w, t, apitest.AcmeKey, "integration=github", 200, `earlier version":1,"the refresh token may have been used already":1`, "acme/gh")
+	wantRetries(w, t, apitest.AcmeKey, "integration=github", 200, `"scheduled":0,"pending":1,"impossible":2`, "acme/gh")
+	if rec := w.Call("POST", "/v1/accounts/acme/old-leader/retry", apitest.AcmeKey, ""); rec.Code != http.StatusConflict || body(t, rec)["reason"] != wire.ReasonEarlierVersion {
 		t.Errorf("one account with an older leader: %d %s", rec.Code, rec.Body)
 	}
-	newWorld(t).refuseAll("no-leader").wantRetries(t, adminKey, "integration=github", 503, "no_quorum", "acme/gh globex/gh")
+	wantRetries(refuseAll(apitest.NewWorld(t), "no-leader"), t, apitest.AdminKey, "integration=github", 503, "no_quorum", "acme/gh globex/gh")
 }
 
 func TestRetryOfManyReturnsACursorBeforeItsTimeIsOver(t *testing.T) {
@@ -106,12 +90,12 @@ func TestRetryOfManyReturnsACursorBeforeItsTimeIsOver(t *testing.T) {
 		for i := range ids {
 			ids[i] = fmt.Sprint("a", i)
 		}
-		w := newWorld(t).refuseAll(ids...)
-		w.listTakes = 8 * time.Second
+		w := refuseAll(apitest.NewWorld(t), ids...)
+		w.ListTakes = 8 * time.Second
 		const path = "/v1/accounts:retry?integration=github&cursor="
-		first := body(t, w.call("POST", path, adminKey, ""))
-		w.listTakes = 0
-		rest := body(t, w.call("POST", fmt.Sprint(path, first["next_cursor"]), adminKey, ""))
+		first := body(t, w.Call("POST", path, apitest.AdminKey, ""))
+		w.ListTakes = 0
+		rest := body(t, w.Call("POST", fmt.Sprint(path, first["next_cursor"]), apitest.AdminKey, ""))
 		if first["next_cursor"] == "" || first["scheduled"].(float64)+rest["scheduled"].(float64) != 2102 || rest["pending"] != 0.0 || rest["next_cursor"] != "" {
 			t.Errorf("first %v, then %v", first, rest)
 		}

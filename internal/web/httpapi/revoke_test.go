@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 )
 
 func TestDisconnectRevokesAsRequested(t *testing.T) {
@@ -13,21 +14,21 @@ func TestDisconnectRevokesAsRequested(t *testing.T) {
 		status int
 		want   model.Revoke
 	}{
-		"":                {acmeKey, 200, model.RevokeAuto},
-		"?revoke=auto":    {acmeKey, 200, model.RevokeAuto},
-		"?revoke=never":   {githubKey, 200, model.RevokeNever},
-		"?revoke=always":  {adminKey, 200, model.RevokeAlways},
-		"?revoke=perhaps": {adminKey, 400, ""},
+		"":                {apitest.AcmeKey, 200, model.RevokeAuto},
+		"?revoke=auto":    {apitest.AcmeKey, 200, model.RevokeAuto},
+		"?revoke=never":   {apitest.GithubKey, 200, model.RevokeNever},
+		"?revoke=always":  {apitest.AdminKey, 200, model.RevokeAlways},
+		"?revoke=perhaps": {apitest.AdminKey, 400, ""},
 	} {
-		w := newWorld(t)
-		if rec := w.call("DELETE", acmeGitHub+query, tc.key, ""); rec.Code != tc.status || w.revoke != tc.want {
-			t.Errorf("%s: %d, %q; %s", query, rec.Code, w.revoke, rec.Body)
+		w := apitest.NewWorld(t)
+		if rec := w.Call("DELETE", apitest.AcmeGitHub+query, tc.key, ""); rec.Code != tc.status || w.Revoke != tc.want {
+			t.Errorf("%s: %d, %q; %s", query, rec.Code, w.Revoke, rec.Body)
 		}
 	}
-	for _, key := range []string{acmeKey, githubKey} { // the grant may belong to other accounts, which the key does not see
-		w := newWorld(t)
-		if rec := w.call("DELETE", acmeGitHub+"?revoke=always", key, ""); rec.Code != 403 || w.revoke != "" {
-			t.Errorf("always, with %s: %d, %q", key, rec.Code, w.revoke)
+	for _, key := range []string{apitest.AcmeKey, apitest.GithubKey} { // the grant may belong to other accounts, which the key does not see
+		w := apitest.NewWorld(t)
+		if rec := w.Call("DELETE", apitest.AcmeGitHub+"?revoke=always", key, ""); rec.Code != 403 || w.Revoke != "" {
+			t.Errorf("always, with %s: %d, %q", key, rec.Code, w.Revoke)
 		}
 	}
 }
@@ -36,9 +37,9 @@ func TestDisconnectRevokesAsRequested(t *testing.T) {
 // one that an account of another tenant still has.
 func TestHistoryHidesOtherAccounts(t *testing.T) {
 	history := func(key string, l model.Line) string {
-		w := newWorld(t)
-		w.records[model.Ref{Tenant: "acme", ID: "gh"}].lines = []model.NumberedLine{{Number: 7, Line: l}}
-		return w.call("GET", acmeGitHub+"/history", key, "").Body.String()
+		w := apitest.NewWorld(t)
+		w.Records[model.Ref{Tenant: "acme", ID: "gh"}].Lines = []model.NumberedLine{{Number: 7, Line: l}}
+		return w.Call("GET", apitest.AcmeGitHub+"/history", key, "").Body.String()
 	}
 	became := []model.Line{
 		{What: model.WhatRevoked, RevealsOthers: true},
@@ -47,27 +48,27 @@ func TestHistoryHidesOtherAccounts(t *testing.T) {
 		{What: model.WhatRevocationFailed, Reason: "server_error", RevealsOthers: true},
 	}
 	for _, l := range became {
-		for _, key := range []string{acmeKey, githubKey} {
+		for _, key := range []string{apitest.AcmeKey, apitest.GithubKey} {
 			if a, b := history(key, l), history(key, became[0]); a != b || !strings.Contains(a, "grant_released") {
 				t.Errorf("%s is told\n%s or\n%s", key, a, b)
 			}
 		}
-		if a := history(adminKey, l); !strings.Contains(a, string(l.What)) || !strings.Contains(a, l.Reason) {
+		if a := history(apitest.AdminKey, l); !strings.Contains(a, string(l.What)) || !strings.Contains(a, l.Reason) {
 			t.Errorf("who sees everything is told %s of %+v", a, l)
 		}
 	}
 }
 
 func TestAnswersOfAReplicaAreMarked(t *testing.T) {
-	w := newWorld(t)
-	for _, path := range []string{acmeGitHub, acmeGitHub + "/history"} {
-		if body := w.call("GET", path, acmeKey, "").Body.String(); strings.Contains(body, "replica") {
+	w := apitest.NewWorld(t)
+	for _, path := range []string{apitest.AcmeGitHub, apitest.AcmeGitHub + "/history"} {
+		if body := w.Call("GET", path, apitest.AcmeKey, "").Body.String(); strings.Contains(body, "replica") {
 			t.Errorf("%s of the owner: %s", path, body)
 		}
 	}
-	w.records[model.Ref{Tenant: "acme", ID: "gh"}].Replica = true
-	for _, path := range []string{acmeGitHub, acmeGitHub + "/history"} {
-		if body := w.call("GET", path, acmeKey, "").Body.String(); !strings.Contains(body, `"replica":true`) {
+	w.Records[model.Ref{Tenant: "acme", ID: "gh"}].Replica = true
+	for _, path := range []string{apitest.AcmeGitHub, apitest.AcmeGitHub + "/history"} {
+		if body := w.Call("GET", path, apitest.AcmeKey, "").Body.String(); !strings.Contains(body, `"replica":true`) {
 			t.Errorf("%s of a replica: %s", path, body)
 		}
 	}

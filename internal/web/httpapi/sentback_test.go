@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -25,18 +26,18 @@ func TestWhatCanBeReadCanBeSentBack(t *testing.T) {
 		}
 		path := strings.NewReplacer("{id}", "ours", "{tenant}", "ours").Replace(pattern)
 		for _, first := range bodies[pattern] {
-			w := newWorld(t)
-			w.call("PUT", path, adminKey, first)
-			read := w.call("GET", path, adminKey, "").Body.String()
+			w := apitest.NewWorld(t)
+			w.Call("PUT", path, apitest.AdminKey, first)
+			read := w.Call("GET", path, apitest.AdminKey, "").Body.String()
 			visit(t, path, item.Put.RequestBody.Value.Content["application/json"].Schema.Value, []byte(read))
-			if rec := w.call("PUT", path, adminKey, read); rec.Code != 200 {
+			if rec := w.Call("PUT", path, apitest.AdminKey, read); rec.Code != 200 {
 				t.Errorf("%s: %d %s", read, rec.Code, rec.Body)
 			}
-			if again := w.call("GET", path, adminKey, "").Body.String(); times.ReplaceAllString(again, "") != times.ReplaceAllString(read, "") {
+			if again := w.Call("GET", path, apitest.AdminKey, "").Body.String(); times.ReplaceAllString(again, "") != times.ReplaceAllString(read, "") {
 				t.Errorf("%s became %s", read, again)
 			}
 			for _, wrong := range []string{`{"colour":1,`, `{"id":"other",`} {
-				answerAs[any](t, w.call("PUT", path, adminKey, wrong+bodies[pattern][0][1:]), 400)
+				answerAs[any](t, w.Call("PUT", path, apitest.AdminKey, wrong+bodies[pattern][0][1:]), 400)
 			}
 		}
 	}
@@ -49,20 +50,20 @@ func TestAccountCanBeSentBack(t *testing.T) {
 			t.Errorf("the document does not allow %s", name)
 		}
 	}
-	w := newWorld(t)
-	get := func() string { return w.call("GET", acmeGitHub, acmeKey, "").Body.String() }
+	w := apitest.NewWorld(t)
+	get := func() string { return w.Call("GET", apitest.AcmeGitHub, apitest.AcmeKey, "").Body.String() }
 	for _, change := range []string{`{"name":""}`, `{"name":"Ours","labels":{"plan":"free"},"user":"ann"}`} {
-		answerAs[any](t, w.call("PATCH", acmeGitHub, acmeKey, change), 200)
+		answerAs[any](t, w.Call("PATCH", apitest.AcmeGitHub, apitest.AcmeKey, change), 200)
 		read := get()
-		visit(t, acmeGitHub, schema, []byte(read))
-		if rec := w.call("PATCH", acmeGitHub, acmeKey, read); rec.Code != 200 || get() != read {
+		visit(t, apitest.AcmeGitHub, schema, []byte(read))
+		if rec := w.Call("PATCH", apitest.AcmeGitHub, apitest.AcmeKey, read); rec.Code != 200 || get() != read {
 			t.Errorf("%s: %d %s", read, rec.Code, rec.Body)
 		}
 	}
-	if a := answerAs[wire.Account](t, w.call("PATCH", acmeGitHub, acmeKey, strings.Replace(get(), "free", "paid", 1)), 200); a.Labels["plan"] != "paid" {
+	if a := answerAs[wire.Account](t, w.Call("PATCH", apitest.AcmeGitHub, apitest.AcmeKey, strings.Replace(get(), "free", "paid", 1)), 200); a.Labels["plan"] != "paid" {
 		t.Errorf("the labels are %v", a.Labels)
 	}
 	for _, wrong := range []string{`{}`, `{"name":"n","state":"active"}`, `{"id":"other"}`, `{"id":"gh","tenant":"globex"}`, `{"id":"gh","colour":1}`} {
-		answerAs[any](t, w.call("PATCH", acmeGitHub, acmeKey, wrong), 400)
+		answerAs[any](t, w.Call("PATCH", apitest.AcmeGitHub, apitest.AcmeKey, wrong), 400)
 	}
 }

@@ -16,15 +16,16 @@ import (
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry"
 	"github.com/grantd/grantd/internal/registry/access"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
 const productPage = "https://app.example.com"
 
 // session makes a session and returns its key.
-func (w *world) session(t *testing.T, key, spec string) string {
+func session(w *apitest.World, t *testing.T, key, spec string) string {
 	t.Helper()
-	rec := w.call("POST", "/v1/sessions", key, spec)
+	rec := w.Call("POST", "/v1/sessions", key, spec)
 	if rec.Code != http.StatusCreated {
 		t.Fatalf("session %s: %d %s", spec, rec.Code, rec.Body)
 	}
@@ -32,18 +33,18 @@ func (w *world) session(t *testing.T, key, spec string) string {
 }
 
 // backend makes the API key of a product's backend.
-func (w *world) backend(t *testing.T, k access.Key) string {
+func backend(w *apitest.World, t *testing.T, k access.Key) string {
 	t.Helper()
 	k.Permissions = []string{wire.PermAccountsRead, wire.PermLinksCreate}
-	return w.key(t, k)
+	return w.Key(t, k)
 }
 
 func TestSessionSeesOnlyItsConnections(t *testing.T) {
-	w := newWorld(t)
-	w.seed("acme", "old", "github")
-	w.records[model.Ref{Tenant: "acme", ID: "old"}].State = model.StateDisconnected
-	all, github := w.backend(t, access.Key{Tenant: wire.All}), w.backend(t, access.Key{Tenant: wire.All, Integrations: []string{"github"}})
-	account := w.backend(t, access.Key{Tenant: wire.All, Accounts: []model.Ref{{Tenant: "acme", ID: "sl"}, {Tenant: "globex", ID: "gh"}}})
+	w := apitest.NewWorld(t)
+	w.Seed("acme", "old", "github")
+	w.Records[model.Ref{Tenant: "acme", ID: "old"}].State = model.StateDisconnected
+	all, github := backend(w, t, access.Key{Tenant: wire.All}), backend(w, t, access.Key{Tenant: wire.All, Integrations: []string{"github"}})
+	account := backend(w, t, access.Key{Tenant: wire.All, Accounts: []model.Ref{{Tenant: "acme", ID: "sl"}, {Tenant: "globex", ID: "gh"}}})
 	for _, c := range []struct{ name, key, spec, sees string }{
 		{"all of a tenant", all, `{"tenant":"acme"}`, "gh sl"},
 		{"one account", all, `{"tenant":"acme","accounts":["acme/sl"]}`, "sl"},
@@ -52,24 +53,24 @@ func TestSessionSeesOnlyItsConnections(t *testing.T) {
 		{"an API key for one account", account, `{"tenant":"acme"}`, "sl"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			key := w.session(t, c.key, c.spec)
-			rec := w.call("GET", "/v1/session/connections", key, "", "Origin", productPage)
+			key := session(w, t, c.key, c.spec)
+			rec := w.Call("GET", "/v1/session/connections", key, "", "Origin", productPage)
 			var seen []string
 			for _, c := range body(t, rec)["connections"].([]any) {
 				seen = append(seen, c.(map[string]any)["account"].(string))
 			}
-			if got := strings.Join(seen, " "); got != c.sees || strings.Contains(c.sees, "sl") != strings.Contains(rec.Body.String(), `"name":"Slack"`) || strings.Contains(rec.Body.String(), canary) {
+			if got := strings.Join(seen, " "); got != c.sees || strings.Contains(c.sees, "sl") != strings.Contains(rec.Body.String(), `"name":"Slack"`) || strings.Contains(rec.Body.String(), apitest.Canary) {
 				t.Errorf("sees %q in %s, want %q", got, rec.Body, c.sees)
 			}
 			for _, id := range []string{"gh", "sl", "old", "none"} {
-				rec := w.call("POST", "/v1/session/links", key, `{"account":"`+id+`","return_url":"`+productPage+`/"}`)
+				rec := w.Call("POST", "/v1/session/links", key, `{"account":"`+id+`","return_url":"`+productPage+`/"}`)
 				if visible := slices.Contains(strings.Fields(c.sees), id); visible != (rec.Code == http.StatusCreated) || !visible && rec.Code != http.StatusNotFound {
 					t.Errorf("link for %s: %d %s", id, rec.Code, rec.Body)
 				}
 			}
 		})
 	}
-	for _, made := range w.created {
+	for _, made := range w.Created {
 		if made.Ref.Tenant != "acme" || made.ReturnURL != productPage+"/" || made.AllowOtherIdentity {
 			t.Errorf("a session made the link %+v", made)
 		}
@@ -77,8 +78,8 @@ func TestSessionSeesOnlyItsConnections(t *testing.T) {
 }
 
 func TestSessionIsRefused(t *testing.T) {
-	w := newWorld(t)
-	backend := w.backend(t, access.Key{Tenant: "acme", Integrations: []string{"github"}})
+	w := apitest.NewWorld(t)
+	backend := backend(w, t, access.Key{Tenant: "acme", Integrations: []string{"github"}})
 	var ids []string
 	for i := range 60 {
 		ids = append(ids, strings.Repeat("i", 100)+strconv.Itoa(i))
@@ -88,22 +89,22 @@ func TestSessionIsRefused(t *testing.T) {
 		key, spec string
 		code      wire.Code
 	}{
-		"without links:create": {acmeKey, `{"tenant":"acme"}`, wire.CodeForbidden},
+		"without links:create": {apitest.AcmeKey, `{"tenant":"acme"}`, wire.CodeForbidden},
 		"another tenant":       {backend, `{"tenant":"globex"}`, wire.CodeForbidden},
 		"another integration":  {backend, `{"tenant":"acme","integrations":["slack"]}`, wire.CodeForbidden},
-		"all tenants":          {adminKey, `{"tenant":"*"}`, wire.CodeInvalidRequest},
-		"no tenant":            {adminKey, `{}`, wire.CodeInvalidRequest},
-		"no accounts":          {adminKey, `{"tenant":"acme","accounts":[]}`, wire.CodeInvalidRequest},
-		"more than a day":      {adminKey, `{"tenant":"acme","ttl":"25h"}`, wire.CodeInvalidRequest},
-		"no origins":           {adminKey, `{"tenant":"acme","origins":[]}`, wire.CodeInvalidRequest},
-		"a page":               {adminKey, `{"tenant":"acme","origins":["https://app.example.com/page"]}`, wire.CodeInvalidRequest},
+		"all tenants":          {apitest.AdminKey, `{"tenant":"*"}`, wire.CodeInvalidRequest},
+		"no tenant":            {apitest.AdminKey, `{}`, wire.CodeInvalidRequest},
+		"no accounts":          {apitest.AdminKey, `{"tenant":"acme","accounts":[]}`, wire.CodeInvalidRequest},
+		"more than a day":      {apitest.AdminKey, `{"tenant":"acme","ttl":"25h"}`, wire.CodeInvalidRequest},
+		"no origins":           {apitest.AdminKey, `{"tenant":"acme","origins":[]}`, wire.CodeInvalidRequest},
+		"a page":               {apitest.AdminKey, `{"tenant":"acme","origins":["https://app.example.com/page"]}`, wire.CodeInvalidRequest},
 		"rename":               {backend, `{"tenant":"acme","allow":["connect","rename"]}`, wire.CodeForbidden}, // without accounts:write
 		"disconnect":           {backend, `{"tenant":"acme","allow":["disconnect"]}`, wire.CodeForbidden},
-		"connect one account":  {adminKey, `{"tenant":"acme","accounts":["acme/gh"],"allow":["connect"]}`, wire.CodeInvalidRequest},
-		"unknown in allow":     {adminKey, `{"tenant":"acme","allow":["read"]}`, wire.CodeInvalidRequest},
-		"too long":             {adminKey, `{"tenant":"acme","integrations":["` + long + `"]}`, wire.CodeInvalidRequest},
+		"connect one account":  {apitest.AdminKey, `{"tenant":"acme","accounts":["acme/gh"],"allow":["connect"]}`, wire.CodeInvalidRequest},
+		"unknown in allow":     {apitest.AdminKey, `{"tenant":"acme","allow":["read"]}`, wire.CodeInvalidRequest},
+		"too long":             {apitest.AdminKey, `{"tenant":"acme","integrations":["` + long + `"]}`, wire.CodeInvalidRequest},
 	} {
-		if rec := w.call("POST", "/v1/sessions", c.key, c.spec); codeOf(t, rec.Body.String()) != c.code {
+		if rec := w.Call("POST", "/v1/sessions", c.key, c.spec); codeOf(t, rec.Body.String()) != c.code {
 			t.Errorf("%s: %d %s, want %s", name, rec.Code, rec.Body, c.code)
 		}
 	}
@@ -123,12 +124,12 @@ func TestSessionAllowsOnlyWhatItsBackendSaid(t *testing.T) {
 		{`{"tenant":"acme","integrations":["github"],"allow":["connect","disconnect","rename"]}`, "200 201 200 204, 404 404 404 404"},
 		{`{"tenant":"acme","accounts":["acme/gh"],"allow":["disconnect","rename"]}`, "403 403 200 204, 403 404 404 403"},
 	} {
-		w := newWorld(t)
-		w.seed("globex", "theirs", "github")
-		if _, _, err := w.registry.PutIntegration(t.Context(), "broken", registry.IntegrationSpec{Provider: catalog.Custom, ClientID: "c", Overrides: map[string]json.RawMessage{"token_url": json.RawMessage(`"https://idp.example/token"`)}}, model.Secret{}); err != nil {
+		w := apitest.NewWorld(t)
+		w.Seed("globex", "theirs", "github")
+		if _, _, err := w.Registry.PutIntegration(t.Context(), "broken", registry.IntegrationSpec{Provider: catalog.Custom, ClientID: "c", Overrides: map[string]json.RawMessage{"token_url": json.RawMessage(`"https://idp.example/token"`)}}, model.Secret{}); err != nil {
 			t.Fatal(err)
 		}
-		key := w.session(t, adminKey, c.spec)
+		key := session(w, t, apitest.AdminKey, c.spec)
 		var got []string
 		for _, r := range []struct{ method, path, body string }{
 			{"GET", "/integrations", ""},
@@ -141,7 +142,7 @@ func TestSessionAllowsOnlyWhatItsBackendSaid(t *testing.T) {
 			{"DELETE", "/connections/theirs", ""},
 			{"POST", "/links", `{"integration":"none"}`},
 		} {
-			rec := w.call(r.method, "/v1/session"+r.path, key, r.body, "Origin", productPage)
+			rec := w.Call(r.method, "/v1/session"+r.path, key, r.body, "Origin", productPage)
 			if got = append(got, strconv.Itoa(rec.Code)); r.path == "/integrations" && rec.Code == http.StatusOK && strings.Contains(rec.Body.String(), "broken") {
 				t.Errorf("an integration without a page to connect is offered: %s", rec.Body)
 			}
@@ -149,10 +150,10 @@ func TestSessionAllowsOnlyWhatItsBackendSaid(t *testing.T) {
 		if got := strings.Join(got[:4], " ") + ", " + strings.Join(got[4:], " "); got != c.want {
 			t.Errorf("session %s: %s, want %s", c.spec, got, c.want)
 		}
-		if r := w.records[model.Ref{Tenant: "globex", ID: "theirs"}]; r.State != model.StateActive || r.DisplayName != "" {
+		if r := w.Records[model.Ref{Tenant: "globex", ID: "theirs"}]; r.State != model.StateActive || r.DisplayName != "" {
 			t.Errorf("session %s changed the account of another tenant: %+v", c.spec, r.Account)
 		}
-		for _, made := range w.created {
+		for _, made := range w.Created {
 			if made.Ref.Tenant != "acme" || !strings.HasPrefix(made.Ref.ID, "acc_") || made.AllowOtherIdentity {
 				t.Errorf("session %s made the link %+v", c.spec, made)
 			}
@@ -163,9 +164,9 @@ func TestSessionAllowsOnlyWhatItsBackendSaid(t *testing.T) {
 // TestSessionKeyOpensOnlySessionRoutes also checks that only these routes answer pages of other
 // origins.
 func TestSessionKeyOpensOnlySessionRoutes(t *testing.T) {
-	w := newWorld(t)
-	backend := w.backend(t, access.Key{Tenant: "acme"})
-	key := w.session(t, backend, `{"tenant":"acme","origins":["`+productPage+`"]}`)
+	w := apitest.NewWorld(t)
+	backend := backend(w, t, access.Key{Tenant: "acme"})
+	key := session(w, t, backend, `{"tenant":"acme","origins":["`+productPage+`"]}`)
 	const allow = "Access-Control-Allow-Origin"
 	for _, c := range []struct {
 		method, path, key, origin string
@@ -180,51 +181,51 @@ func TestSessionKeyOpensOnlySessionRoutes(t *testing.T) {
 		{"OPTIONS", "/v1/session/links", "", productPage, 204, true},
 		{"OPTIONS", "/v1/session/connections/gh", "", productPage, 204, true},
 		{"GET", "/connections.js", "", productPage, 200, true},
-		{"GET", "/v1/session/connections", "gs_" + w.signIn(t, adminKey).cookie.Value, productPage, 401, true},
+		{"GET", "/v1/session/connections", "gs_" + w.SignIn(t, apitest.AdminKey).Cookie.Value, productPage, 401, true},
 		{"GET", "/v1/accounts", key, productPage, 401, false},
-		{"GET", acmeGitHub + "/token", key, productPage, 401, false},
+		{"GET", apitest.AcmeGitHub + "/token", key, productPage, 401, false},
 		{"POST", "/v1/sessions", key, productPage, 401, false},
 		{"OPTIONS", "/v1/accounts", "", productPage, 405, false},
 		{"OPTIONS", "/v1/sessions", "", productPage, 405, false},
 	} {
-		rec := w.call(c.method, c.path, c.key, "", "Origin", c.origin)
+		rec := w.Call(c.method, c.path, c.key, "", "Origin", c.origin)
 		if rec.Code != c.status || (rec.Header().Get(allow) == "*") != c.open || rec.Header().Get("Access-Control-Allow-Credentials") != "" {
 			t.Errorf("%s %s from %s: %d %v, want %d", c.method, c.path, c.origin, rec.Code, rec.Header(), c.status)
 		}
 	}
-	if rec := w.call("GET", "/ui/accounts", "", "", "Accept", asBrowser, "Cookie", "grantd-session="+strings.TrimPrefix(key, "gs_")); !strings.Contains(rec.Body.String(), "/ui/signin") || strings.Contains(rec.Body.String(), "/ui/signout") {
+	if rec := w.Call("GET", "/ui/accounts", "", "", "Accept", apitest.AsBrowser, "Cookie", "grantd-session="+strings.TrimPrefix(key, "gs_")); !strings.Contains(rec.Body.String(), "/ui/signin") || strings.Contains(rec.Body.String(), "/ui/signout") {
 		t.Errorf("the session opens the dashboard: %s", rec.Body)
 	}
 	id := strings.Split(backend, "_")[1]
-	if rec := w.call("DELETE", "/v1/keys/"+id, adminKey, ""); rec.Code != http.StatusNoContent {
+	if rec := w.Call("DELETE", "/v1/keys/"+id, apitest.AdminKey, ""); rec.Code != http.StatusNoContent {
 		t.Fatalf("delete the API key: %d %s", rec.Code, rec.Body)
 	}
-	if rec := w.call("GET", "/v1/session/connections", key, ""); rec.Code != http.StatusUnauthorized {
+	if rec := w.Call("GET", "/v1/session/connections", key, ""); rec.Code != http.StatusUnauthorized {
 		t.Errorf("the session outlives its API key: %d %s", rec.Code, rec.Body)
 	}
 }
 
 func TestSessionEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t)
-		short := w.backend(t, access.Key{Tenant: "acme", ExpiresAt: time.Now().Add(5 * time.Minute)})
+		w := apitest.NewWorld(t)
+		short := backend(w, t, access.Key{Tenant: "acme", ExpiresAt: time.Now().Add(5 * time.Minute)})
 		for _, c := range []struct {
 			key, spec string
 			life      time.Duration
 		}{
 			{short, `{"tenant":"acme","ttl":"24h"}`, 5 * time.Minute}, // with its API key
-			{adminKey, `{"tenant":"acme"}`, 15 * time.Minute},
-			{adminKey, `{"tenant":"acme","ttl":"1m"}`, time.Minute},
+			{apitest.AdminKey, `{"tenant":"acme"}`, 15 * time.Minute},
+			{apitest.AdminKey, `{"tenant":"acme","ttl":"1m"}`, time.Minute},
 		} {
-			made := body(t, w.call("POST", "/v1/sessions", c.key, c.spec))
+			made := body(t, w.Call("POST", "/v1/sessions", c.key, c.spec))
 			key, ends := made["key"].(string), time.Now().Add(c.life).UTC().Format(time.RFC3339)
 			if made["expires_at"] != ends {
 				t.Errorf("session %s ends at %v, want %s", c.spec, made["expires_at"], ends)
 			}
 			time.Sleep(c.life - 2*time.Second)
-			before := w.call("GET", "/v1/session/connections", key, "").Code
+			before := w.Call("GET", "/v1/session/connections", key, "").Code
 			time.Sleep(2 * time.Second)
-			if after := w.call("GET", "/v1/session/connections", key, "").Code; before != http.StatusOK || after != http.StatusUnauthorized {
+			if after := w.Call("GET", "/v1/session/connections", key, "").Code; before != http.StatusOK || after != http.StatusUnauthorized {
 				t.Errorf("session %s: %d before %v, then %d", c.spec, before, c.life, after)
 			}
 		}
@@ -234,18 +235,18 @@ func TestSessionEnds(t *testing.T) {
 // TestSessionHasItsOwnRate checks that a page cannot use up the requests of the product.
 func TestSessionHasItsOwnRate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) { // no time passes between the requests
-		w := newWorld(t)
-		w.rates = access.NewRates(20, 0)
-		w.handler = w.new(prometheus.NewRegistry())
-		backend := w.backend(t, access.Key{Tenant: "acme"})
-		key := w.session(t, backend, `{"tenant":"acme"}`)
+		w := apitest.NewWorld(t)
+		w.Rates = access.NewRates(20, 0)
+		w.Handler = w.New(prometheus.NewRegistry())
+		backend := backend(w, t, access.Key{Tenant: "acme"})
+		key := session(w, t, backend, `{"tenant":"acme"}`)
 		served := 0
 		for range 40 {
-			if w.call("GET", "/v1/session/connections", key, "").Code == http.StatusOK {
+			if w.Call("GET", "/v1/session/connections", key, "").Code == http.StatusOK {
 				served++
 			}
 		}
-		if rec := w.call("GET", "/v1/accounts", backend, ""); served != 10 || rec.Code != http.StatusOK {
+		if rec := w.Call("GET", "/v1/accounts", backend, ""); served != 10 || rec.Code != http.StatusOK {
 			t.Errorf("%d requests of the session were served; then the API key got %d", served, rec.Code)
 		}
 	})
@@ -254,16 +255,16 @@ func TestSessionHasItsOwnRate(t *testing.T) {
 // TestThirdReleaseRefusesSessionsMadeWithoutIt, because it would show them the accounts of all users. It opens only a
 // session that names its tenant at the top.
 func TestThirdReleaseRefusesSessionsMadeWithoutIt(t *testing.T) {
-	w := newWorld(t)
-	backend := w.backend(t, access.Key{Tenant: wire.All})
+	w := apitest.NewWorld(t)
+	backend := backend(w, t, access.Key{Tenant: wire.All})
 	for tenant, olderNode := range map[string]error{"": nil, "acme": model.ErrInvalid} {
-		w.olderNode = olderNode
-		key := w.session(t, backend, `{"tenant":"acme"}`)
+		w.OlderNode = olderNode
+		key := session(w, t, backend, `{"tenant":"acme"}`)
 		var earlier struct{ Tenant string }
-		if !w.registry.OpenKey(t.Context(), registry.SealedKind{Prefix: "gs_", Field: model.FieldCustomerSession}, key, &earlier) || earlier.Tenant != tenant {
+		if !w.Registry.OpenKey(t.Context(), registry.SealedKind{Prefix: "gs_", Field: model.FieldCustomerSession}, key, &earlier) || earlier.Tenant != tenant {
 			t.Errorf("with an older node (%v), the third release reads the tenant %q", olderNode, earlier.Tenant)
 		}
-		if rec := w.call("GET", "/v1/session/connections", key, ""); rec.Code != http.StatusOK {
+		if rec := w.Call("GET", "/v1/session/connections", key, ""); rec.Code != http.StatusOK {
 			t.Errorf("with an older node (%v): %d %s", olderNode, rec.Code, rec.Body)
 		}
 	}

@@ -6,6 +6,8 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"testing"
+
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 )
 
 // resetStream is an HTTP/2 stream that was reset: Write returns while the connection may
@@ -23,14 +25,14 @@ func (s *resetStream) Write(b []byte) (int, error) {
 // TestTokenBuffersAreNotShared: later answers must not change the buffer that a reset
 // stream was given.
 func TestTokenBuffersAreNotShared(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	for range 10 { // because a pool may drop a buffer
-		r := httptest.NewRequest(http.MethodGet, acmeGitHub+"/token", nil)
-		r.Header.Set("Authorization", "Bearer "+acmeKey)
+		r := httptest.NewRequest(http.MethodGet, apitest.AcmeGitHub+"/token", nil)
+		r.Header.Set("Authorization", "Bearer "+apitest.AcmeKey)
 		s := &resetStream{ResponseRecorder: httptest.NewRecorder()}
-		w.handler.ServeHTTP(s, r)
-		w.call("GET", acmeGitHub+"/token", acmeKey, "")
-		if !bytes.Contains(s.kept, []byte(canary)) {
+		w.Handler.ServeHTTP(s, r)
+		w.Call("GET", apitest.AcmeGitHub+"/token", apitest.AcmeKey, "")
+		if !bytes.Contains(s.kept, []byte(apitest.Canary)) {
 			t.Fatalf("the answer has changed after it was written: %q", s.kept)
 		}
 	}

@@ -11,25 +11,16 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/access"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
-// nameTenants takes pairs of an id and a name.
-func (w *world) nameTenants(t testing.TB, pairs ...string) {
-	t.Helper()
-	for i := 0; i < len(pairs); i += 2 {
-		if err := w.registry.NameTenant(t.Context(), pairs[i], pairs[i+1]); err != nil {
-			t.Fatal(err)
-		}
-	}
-}
-
 // tenants follows a list to its end, and describes each tenant.
-func (w *world) tenants(t *testing.T, key, query string) string {
+func tenants(w *apitest.World, t *testing.T, key, query string) string {
 	t.Helper()
 	var all []string
 	for cursor := ""; ; {
-		rec := w.call("GET", "/v1/tenants?cursor="+cursor+"&"+query, key, "")
+		rec := w.Call("GET", "/v1/tenants?cursor="+cursor+"&"+query, key, "")
 		var list wire.TenantList
 		if err := json.Unmarshal(rec.Body.Bytes(), &list); err != nil || rec.Code != http.StatusOK {
 			t.Fatalf("%s: %d %s", query, rec.Code, rec.Body)
@@ -51,70 +42,70 @@ func (w *world) tenants(t *testing.T, key, query string) string {
 }
 
 func TestTenantsAreListedWithinTheKeysScope(t *testing.T) {
-	w := newWorld(t)
-	w.nameTenants(t, "acme", "Acme Corp", "globex", "Müller & Söhne", "_org|7", "株式会社サンプル")
-	oneIntegration := w.key(t, access.Key{Tenant: wire.All, Integrations: []string{"slack"}, Permissions: []string{wire.PermAdmin}})
+	w := apitest.NewWorld(t)
+	w.NameTenants(t, "acme", "Acme Corp", "globex", "Müller & Söhne", "_org|7", "株式会社サンプル")
+	oneIntegration := w.Key(t, access.Key{Tenant: wire.All, Integrations: []string{"slack"}, Permissions: []string{wire.PermAdmin}})
 	for _, c := range []struct{ key, query, want string }{
-		{adminKey, "", "_org|7 acme globex"},
-		{adminKey, "limit=1", "_org|7 acme globex"},
-		{adminKey, "search=" + url.QueryEscape(" MÜLLER "), "globex"},
-		{adminKey, "search=" + url.QueryEscape("サンプル"), "_org|7"},
-		{adminKey, "search=GLOB", "globex"},
-		{adminKey, "ids=globex,nobody,acme,acme", "acme globex"},
-		{adminKey, "count=true", "_org|7{0 0 false} acme{2 0 false} globex{1 0 false}"},
-		{adminKey, "count=true&ids=acme,globex", "acme{2 0 false} globex{1 0 false}"},
-		{acmeKey, "", "acme"},
-		{acmeKey, "search=globex", ""},
-		{acmeKey, "ids=globex,acme", "acme"},
-		{githubKey, "count=true", "acme{1 0 false}"},
+		{apitest.AdminKey, "", "_org|7 acme globex"},
+		{apitest.AdminKey, "limit=1", "_org|7 acme globex"},
+		{apitest.AdminKey, "search=" + url.QueryEscape(" MÜLLER "), "globex"},
+		{apitest.AdminKey, "search=" + url.QueryEscape("サンプル"), "_org|7"},
+		{apitest.AdminKey, "search=GLOB", "globex"},
+		{apitest.AdminKey, "ids=globex,nobody,acme,acme", "acme globex"},
+		{apitest.AdminKey, "count=true", "_org|7{0 0 false} acme{2 0 false} globex{1 0 false}"},
+		{apitest.AdminKey, "count=true&ids=acme,globex", "acme{2 0 false} globex{1 0 false}"},
+		{apitest.AcmeKey, "", "acme"},
+		{apitest.AcmeKey, "search=globex", ""},
+		{apitest.AcmeKey, "ids=globex,acme", "acme"},
+		{apitest.GithubKey, "count=true", "acme{1 0 false}"},
 		{oneIntegration, "", ""},
 		{oneIntegration, "ids=globex", ""},
-		{boundKey, "", ""},
+		{apitest.BoundKey, "", ""},
 	} {
-		if got := w.tenants(t, c.key, c.query); got != c.want {
+		if got := tenants(w, t, c.key, c.query); got != c.want {
 			t.Errorf("%q with the key %.12s: %q, want %q", c.query, c.key, got, c.want)
 		}
 	}
 }
 
 func TestLargeTenantDoesNotHideTheCountsOfTheNext(t *testing.T) {
-	w := newWorld(t)
-	w.nameTenants(t, "acme", "Acme", "big", "Big", "globex", "Globex")
+	w := apitest.NewWorld(t)
+	w.NameTenants(t, "acme", "Acme", "big", "Big", "globex", "Globex")
 	for i := range 1200 {
-		w.seed("big", fmt.Sprint(i), "github")
+		w.Seed("big", fmt.Sprint(i), "github")
 	}
-	w.records[model.Ref{Tenant: "globex", ID: "gh"}].State = model.StateNeedsReauth
+	w.Records[model.Ref{Tenant: "globex", ID: "gh"}].State = model.StateNeedsReauth
 	want := regexp.MustCompile(`^acme\{2 0 false} big\{\d{3,4} 0 true} globex\{0 1 false}$`)
-	if got := w.tenants(t, adminKey, "count=true"); !want.MatchString(got) {
+	if got := tenants(w, t, apitest.AdminKey, "count=true"); !want.MatchString(got) {
 		t.Errorf("%s, want %s", got, want)
 	}
 }
 
 func TestTenantIsNamedOnlyByAKeyForAllOfIt(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	for _, c := range []struct {
 		key, request, body string
 		status             int
 		has                string
 	}{
-		{acmeKey, "PUT acme", `{"name":" Acme Corp "}`, 200, `"name":"Acme Corp"`},
-		{globexKey, "PUT acme", `{"name":"Other"}`, 404, ""},
-		{globexKey, "GET acme", "", 404, ""},
-		{boundKey, "GET acme", "", 404, ""},
-		{githubKey, "PUT acme", `{"name":"Other"}`, 403, "whole tenant"},
-		{acmeKey, "PUT acme", `{}`, 400, "is missing"},
-		{acmeKey, "PUT acme", `{"name":"` + strings.Repeat("x", 257) + `"}`, 400, "256"},
-		{adminKey, "PUT ~system", `{"name":"Other"}`, 400, ""},
-		{githubKey, "GET acme", "", 200, `"name":"Acme Corp"`},
-		{adminKey, "DELETE acme", "", 202, ""},
-		{adminKey, "PUT acme", `{"name":"Other"}`, 400, "being deleted"},
-		{adminKey, "GET acme", "", 200, `"name":"Acme Corp","deleting":true`},
-		{adminKey, "PUT new", `{"name":"New"}`, 200, ""},
-		{adminKey, "PUT new", `{"name":""}`, 200, ""},
-		{adminKey, "GET new", "", 404, ""},
+		{apitest.AcmeKey, "PUT acme", `{"name":" Acme Corp "}`, 200, `"name":"Acme Corp"`},
+		{apitest.GlobexKey, "PUT acme", `{"name":"Other"}`, 404, ""},
+		{apitest.GlobexKey, "GET acme", "", 404, ""},
+		{apitest.BoundKey, "GET acme", "", 404, ""},
+		{apitest.GithubKey, "PUT acme", `{"name":"Other"}`, 403, "whole tenant"},
+		{apitest.AcmeKey, "PUT acme", `{}`, 400, "is missing"},
+		{apitest.AcmeKey, "PUT acme", `{"name":"` + strings.Repeat("x", 257) + `"}`, 400, "256"},
+		{apitest.AdminKey, "PUT ~system", `{"name":"Other"}`, 400, ""},
+		{apitest.GithubKey, "GET acme", "", 200, `"name":"Acme Corp"`},
+		{apitest.AdminKey, "DELETE acme", "", 202, ""},
+		{apitest.AdminKey, "PUT acme", `{"name":"Other"}`, 400, "being deleted"},
+		{apitest.AdminKey, "GET acme", "", 200, `"name":"Acme Corp","deleting":true`},
+		{apitest.AdminKey, "PUT new", `{"name":"New"}`, 200, ""},
+		{apitest.AdminKey, "PUT new", `{"name":""}`, 200, ""},
+		{apitest.AdminKey, "GET new", "", 404, ""},
 	} {
 		method, tenant, _ := strings.Cut(c.request, " ")
-		if rec := w.call(method, "/v1/tenants/"+tenant, c.key, c.body); rec.Code != c.status || !strings.Contains(rec.Body.String(), c.has) {
+		if rec := w.Call(method, "/v1/tenants/"+tenant, c.key, c.body); rec.Code != c.status || !strings.Contains(rec.Body.String(), c.has) {
 			t.Errorf("%s %.30s: %d %s, want %d with %s", c.request, c.body, rec.Code, rec.Body, c.status, c.has)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/internal/registry/access"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -64,10 +65,10 @@ func TestDetailsSayHowEachKindOfCredentialGoesOnARequest(t *testing.T) {
 		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			w, id := newWorld(t), fmt.Sprint("i", i)
-			answerAs[any](t, w.call("PUT", "/v1/integrations/"+id, adminKey, "{"+tc.integration+"}"), 201)
-			answerAs[any](t, w.call("POST", "/v1/accounts", adminKey, `{"tenant":"acme","id":"x","integration":"`+id+`","credentials":`+tc.credentials+`}`), 201)
-			rec := w.call("GET", "/v1/accounts/acme/x/token?details=true", readerKey, "")
+			w, id := apitest.NewWorld(t), fmt.Sprint("i", i)
+			answerAs[any](t, w.Call("PUT", "/v1/integrations/"+id, apitest.AdminKey, "{"+tc.integration+"}"), 201)
+			answerAs[any](t, w.Call("POST", "/v1/accounts", apitest.AdminKey, `{"tenant":"acme","id":"x","integration":"`+id+`","credentials":`+tc.credentials+`}`), 201)
+			rec := w.Call("GET", "/v1/accounts/acme/x/token?details=true", apitest.ReaderKey, "")
 			d := answerAs[wire.Token](t, rec, 200).Details
 			if !reflect.DeepEqual(d.Attach, tc.attach) || d.ProxyOnly != tc.proxyOnly || strings.Contains(rec.Body.String(), "the-operators") {
 				t.Errorf("got %s", rec.Body)
@@ -77,45 +78,45 @@ func TestDetailsSayHowEachKindOfCredentialGoesOnARequest(t *testing.T) {
 }
 
 func TestDetailsComeOnlyOnRequest(t *testing.T) {
-	w := newWorld(t)
-	if token := answerAs[wire.Token](t, w.call("GET", acmeGitHub+"/token", acmeKey, ""), 200); token.Details != nil {
+	w := apitest.NewWorld(t)
+	if token := answerAs[wire.Token](t, w.Call("GET", apitest.AcmeGitHub+"/token", apitest.AcmeKey, ""), 200); token.Details != nil {
 		t.Errorf("details without the parameter: %+v", token.Details)
 	}
-	answerAs[any](t, w.call("GET", acmeGitHub+"/token?details=perhaps", acmeKey, ""), 400)
+	answerAs[any](t, w.Call("GET", apitest.AcmeGitHub+"/token?details=perhaps", apitest.AcmeKey, ""), 400)
 }
 
 func TestRefreshReturnsTheTokenOnlyToKeysThatMayReadIt(t *testing.T) {
-	w := newWorld(t)
-	got := answerAs[wire.RefreshedAccount](t, w.call("POST", acmeGitHub+"/refresh?details=true", readerKey, ""), 200)
+	w := apitest.NewWorld(t)
+	got := answerAs[wire.RefreshedAccount](t, w.Call("POST", apitest.AcmeGitHub+"/refresh?details=true", apitest.ReaderKey, ""), 200)
 	if got.Token == nil || got.Token.AccessToken == "" || got.Token.Generation != got.Generation || got.Token.Details == nil {
 		t.Errorf("with tokens:read: %+v", got)
 	}
-	writer := w.key(t, access.Key{Tenant: "acme", Permissions: []string{wire.PermAccountsWrite}})
-	if got := answerAs[wire.RefreshedAccount](t, w.call("POST", acmeGitHub+"/refresh", writer, ""), 200); got.Token != nil {
+	writer := w.Key(t, access.Key{Tenant: "acme", Permissions: []string{wire.PermAccountsWrite}})
+	if got := answerAs[wire.RefreshedAccount](t, w.Call("POST", apitest.AcmeGitHub+"/refresh", writer, ""), 200); got.Token != nil {
 		t.Errorf("without tokens:read: %+v", got)
 	}
 }
 
 func TestFindAnswersWithinTheKeysScope(t *testing.T) {
-	w := newWorld(t)
-	w.seed("globex", "gh2", "github")
+	w := apitest.NewWorld(t)
+	w.Seed("globex", "gh2", "github")
 	for _, tc := range []struct {
 		query, key string
 		status     int
 		want       string // the account's id, or the error's code
 	}{
-		{"tenant=acme&integration=slack", readerKey, 200, "sl"},
-		{"integration=slack", acmeKey, 200, "sl"},
-		{"integration=slack", githubKey, 404, "not_found"},
-		{"integration=slack", agentKey, 404, "not_found"},
-		{"tenant=acme&integration=slack", globexKey, 404, "not_found"},
-		{"tenant=globex&integration=slack", readerKey, 404, "not_found"},
-		{"tenant=globex&integration=github", readerKey, 409, "ambiguous"},
-		{"integration=slack", readerKey, 400, "invalid_request"},
-		{"tenant=&integration=slack", acmeKey, 400, "invalid_request"},
-		{"tenant=acme", readerKey, 400, "invalid_request"},
+		{"tenant=acme&integration=slack", apitest.ReaderKey, 200, "sl"},
+		{"integration=slack", apitest.AcmeKey, 200, "sl"},
+		{"integration=slack", apitest.GithubKey, 404, "not_found"},
+		{"integration=slack", apitest.AgentKey, 404, "not_found"},
+		{"tenant=acme&integration=slack", apitest.GlobexKey, 404, "not_found"},
+		{"tenant=globex&integration=slack", apitest.ReaderKey, 404, "not_found"},
+		{"tenant=globex&integration=github", apitest.ReaderKey, 409, "ambiguous"},
+		{"integration=slack", apitest.ReaderKey, 400, "invalid_request"},
+		{"tenant=&integration=slack", apitest.AcmeKey, 400, "invalid_request"},
+		{"tenant=acme", apitest.ReaderKey, 400, "invalid_request"},
 	} {
-		got := answerAs[struct{ ID, Code string }](t, w.call("GET", "/v1/accounts:find?"+tc.query, tc.key, ""), tc.status)
+		got := answerAs[struct{ ID, Code string }](t, w.Call("GET", "/v1/accounts:find?"+tc.query, tc.key, ""), tc.status)
 		if got.ID+got.Code != tc.want {
 			t.Errorf("%s: got %+v, want %s", tc.query, got, tc.want)
 		}
@@ -123,10 +124,10 @@ func TestFindAnswersWithinTheKeysScope(t *testing.T) {
 }
 
 func TestWebhookWithoutEventsGetsAllTypes(t *testing.T) {
-	w := newWorld(t)
-	got := answerAs[wire.Webhook](t, w.call("PUT", "/v1/webhooks/app", adminKey, `{"url":"https://x/hooks"}`), 201)
+	w := apitest.NewWorld(t)
+	got := answerAs[wire.Webhook](t, w.Call("PUT", "/v1/webhooks/app", apitest.AdminKey, `{"url":"https://x/hooks"}`), 201)
 	if !reflect.DeepEqual(got.Events, []string{"*"}) {
 		t.Errorf("events %q", got.Events)
 	}
-	answerAs[any](t, w.call("PUT", "/v1/webhooks/app", adminKey, `{"url":"https://x/hooks","events":[]}`), 400)
+	answerAs[any](t, w.Call("PUT", "/v1/webhooks/app", apitest.AdminKey, `{"url":"https://x/hooks","events":[]}`), 400)
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -18,37 +19,37 @@ func quote(s string) string { return string(wire.AppendString(nil, s)) }
 // TestPastedCredentialsAreStoredBare imports secrets with what surrounds them in headers, files
 // and mails. What no token can have is refused and named, and never shown.
 func TestPastedCredentialsAreStoredBare(t *testing.T) {
-	w, ref := newWorld(t), model.Ref{Tenant: "acme", ID: "typed"}
+	w, ref := apitest.NewWorld(t), model.Ref{Tenant: "acme", ID: "typed"}
 	for _, c := range []struct{ kind, field, typed, want string }{
-		{"oauth2", "refresh_token", canary + " ", canary}, {"oauth2", "refresh_token", `"` + canary + `"`, canary}, {"oauth2", "access_token", "Bearer " + canary, canary},
-		{"oauth2", "refresh_token", "\ufeff" + canary + "\u200b", canary}, {"oauth2", "refresh_token", "\u00a0" + canary + "\r\n", canary},
-		{"api_key", "api_key", " " + canary, canary}, {"api_key", "api_key", "bearer " + canary, canary}, {"basic", "password", ` "x" `, ` "x" `},
-		{"oauth2", "refresh_token", canary + "\u00ad" + canary, "has U+00AD (a soft hyphen) as character 20"},
-		{"oauth2", "access_token", canary + "\n" + canary, "has a line break"}, {"api_key", "api_key", canary + "\u200b" + canary, "has U+200B"},
+		{"oauth2", "refresh_token", apitest.Canary + " ", apitest.Canary}, {"oauth2", "refresh_token", `"` + apitest.Canary + `"`, apitest.Canary}, {"oauth2", "access_token", "Bearer " + apitest.Canary, apitest.Canary},
+		{"oauth2", "refresh_token", "\ufeff" + apitest.Canary + "\u200b", apitest.Canary}, {"oauth2", "refresh_token", "\u00a0" + apitest.Canary + "\r\n", apitest.Canary},
+		{"api_key", "api_key", " " + apitest.Canary, apitest.Canary}, {"api_key", "api_key", "bearer " + apitest.Canary, apitest.Canary}, {"basic", "password", ` "x" `, ` "x" `},
+		{"oauth2", "refresh_token", apitest.Canary + "\u00ad" + apitest.Canary, "has U+00AD (a soft hyphen) as character 20"},
+		{"oauth2", "access_token", apitest.Canary + "\n" + apitest.Canary, "has a line break"}, {"api_key", "api_key", apitest.Canary + "\u200b" + apitest.Canary, "has U+200B"},
 	} {
 		user := ""
 		if c.kind == "basic" {
 			user = `"username":" ada ",`
 		}
-		rec := w.call("POST", "/v1/accounts", adminKey, `{"tenant":"acme ","id":"\u200btyped","integration":"github","credentials":{"type":"`+c.kind+`",`+user+quote(c.field)+`:`+quote(c.typed)+`}}`)
+		rec := w.Call("POST", "/v1/accounts", apitest.AdminKey, `{"tenant":"acme ","id":"\u200btyped","integration":"github","credentials":{"type":"`+c.kind+`",`+user+quote(c.field)+`:`+quote(c.typed)+`}}`)
 		if strings.HasPrefix(c.want, "has ") {
-			if rec.Code != 400 || !strings.Contains(rec.Body.String(), c.want) || strings.Contains(rec.Body.String(), canary) {
+			if rec.Code != 400 || !strings.Contains(rec.Body.String(), c.want) || strings.Contains(rec.Body.String(), apitest.Canary) {
 				t.Errorf("%s %q: %d %s, want that it %s", c.field, c.typed, rec.Code, rec.Body, c.want)
 			}
 			continue
 		}
-		if got := model.TokenOf(w.last.Credential).Secret.Reveal() + model.RefreshTokenOf(w.last.Credential).Reveal(); rec.Code != 201 || got != c.want || strings.Contains(model.TokenOf(w.last.Credential).Username, " ") || w.last.Ref != ref {
-			t.Errorf("%s %q is stored as %q, of %q: %d %s", c.field, c.typed, got, model.TokenOf(w.last.Credential).Username, rec.Code, rec.Body)
+		if got := model.TokenOf(w.Last.Credential).Secret.Reveal() + model.RefreshTokenOf(w.Last.Credential).Reveal(); rec.Code != 201 || got != c.want || strings.Contains(model.TokenOf(w.Last.Credential).Username, " ") || w.Last.Ref != ref {
+			t.Errorf("%s %q is stored as %q, of %q: %d %s", c.field, c.typed, got, model.TokenOf(w.Last.Credential).Username, rec.Code, rec.Body)
 		}
-		delete(w.records, ref)
+		delete(w.Records, ref)
 	}
 }
 
 func TestTimesAreReadAsDatabasesPrintThem(t *testing.T) {
-	w, end := newWorld(t), time.Now().Add(time.Hour).UTC().Truncate(time.Second)
+	w, end := apitest.NewWorld(t), time.Now().Add(time.Hour).UTC().Truncate(time.Second)
 	send := func(field, value string) (string, int) {
-		delete(w.records, model.Ref{Tenant: "acme", ID: "timed"})
-		rec := w.call("POST", "/v1/accounts", adminKey, `{"tenant":"acme","id":"timed","integration":"github","credentials":{"type":"oauth2","refresh_token":"r","access_token":"a",`+quote(field)+`:`+value+`}}`)
+		delete(w.Records, model.Ref{Tenant: "acme", ID: "timed"})
+		rec := w.Call("POST", "/v1/accounts", apitest.AdminKey, `{"tenant":"acme","id":"timed","integration":"github","credentials":{"type":"oauth2","refresh_token":"r","access_token":"a",`+quote(field)+`:`+value+`}}`)
 		return rec.Body.String(), rec.Code
 	}
 	seconds, err := json.Marshal(end.Unix())
@@ -86,9 +87,9 @@ func TestTimesAreReadAsDatabasesPrintThem(t *testing.T) {
 }
 
 func TestAddressesAndScopesAreStoredAsTheyAreCompared(t *testing.T) {
-	w := newWorld(t)
-	rec := w.call("PUT", "/v1/integrations/typed", adminKey, `{"provider":" GitHub","client_id":"c\u200b","client_secret":" s\ufeff","scopes":["profile;api","a,b"],"redirect_uri":"https://bücher.example/callback\u00a0","return_origins":["https://App.Example.com:443/"]}`)
-	in, ok := w.registry.Integration("typed")
+	w := apitest.NewWorld(t)
+	rec := w.Call("PUT", "/v1/integrations/typed", apitest.AdminKey, `{"provider":" GitHub","client_id":"c\u200b","client_secret":" s\ufeff","scopes":["profile;api","a,b"],"redirect_uri":"https://bücher.example/callback\u00a0","return_origins":["https://App.Example.com:443/"]}`)
+	in, ok := w.Registry.Integration("typed")
 	if !ok {
 		t.Fatalf("%d %s", rec.Code, rec.Body)
 	}
@@ -96,42 +97,42 @@ func TestAddressesAndScopesAreStoredAsTheyAreCompared(t *testing.T) {
 		in.RedirectURI != "https://xn--bcher-kva.example/callback" || !slices.Equal(in.ReturnOrigins, []string{"https://app.example.com"}) {
 		t.Errorf("stored as %+v", in.IntegrationSpec)
 	}
-	if rec := w.call("GET", "/v1/accounts?tenant=acme&search="+url.QueryEscape("GH \u200b"), adminKey, ""); !strings.Contains(rec.Body.String(), `"id":"gh"`) {
+	if rec := w.Call("GET", "/v1/accounts?tenant=acme&search="+url.QueryEscape("GH \u200b"), apitest.AdminKey, ""); !strings.Contains(rec.Body.String(), `"id":"gh"`) {
 		t.Errorf("a search with blanks finds nothing: %s", rec.Body)
 	}
 }
 
 func TestFiltersTakeNamesAsPeopleWriteThem(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	for _, filter := range []string{"integration=GitHub", `tenant="acme"&integration=github`, "search=*GH*", "find=" + url.QueryEscape("https://grants.example/ui/accounts/acme/gh?x=1"), "search=acme%252Fgh", "search=gh,"} {
-		if rec := w.call("GET", "/v1/accounts?"+strings.ReplaceAll(filter, `"`, "%22"), adminKey, ""); !strings.Contains(rec.Body.String(), `"id":"gh"`) {
+		if rec := w.Call("GET", "/v1/accounts?"+strings.ReplaceAll(filter, `"`, "%22"), apitest.AdminKey, ""); !strings.Contains(rec.Body.String(), `"id":"gh"`) {
 			t.Errorf("%s: %d %s", filter, rec.Code, rec.Body)
 		}
 	}
-	if rec := w.call("POST", "/v1/revocations", adminKey, `{"integration":"GitHub"}`); rec.Code != 400 || !strings.Contains(rec.Body.String(), "There is no integration GitHub. Did you mean github?") {
+	if rec := w.Call("POST", "/v1/revocations", apitest.AdminKey, `{"integration":"GitHub"}`); rec.Code != 400 || !strings.Contains(rec.Body.String(), "There is no integration GitHub. Did you mean github?") {
 		t.Errorf("a revocation of an integration in another case: %d %s", rec.Code, rec.Body)
 	}
 }
 
 func TestATenantThatIsBeingDeletedGetsNoLinks(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	const link = `{"tenant":"globex","integration":"github"}`
-	if rec := w.call("POST", "/v1/links", adminKey, link); rec.Code != 201 {
+	if rec := w.Call("POST", "/v1/links", apitest.AdminKey, link); rec.Code != 201 {
 		t.Fatalf("before: %d %s", rec.Code, rec.Body)
 	}
-	if rec := w.call("DELETE", "/v1/tenants/globex", adminKey, ""); rec.Code != 202 {
+	if rec := w.Call("DELETE", "/v1/tenants/globex", apitest.AdminKey, ""); rec.Code != 202 {
 		t.Fatalf("the deletion: %d %s", rec.Code, rec.Body)
 	}
-	if rec := w.call("POST", "/v1/links", adminKey, link); rec.Code != 400 || !strings.Contains(rec.Body.String(), "is being deleted") {
+	if rec := w.Call("POST", "/v1/links", apitest.AdminKey, link); rec.Code != 400 || !strings.Contains(rec.Body.String(), "is being deleted") {
 		t.Errorf("a link: %d %s", rec.Code, rec.Body)
 	}
 }
 
 func TestARateInQuotesIsTaken(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	for rate, code := range map[string]int{`"10"`: 201, "10.0": 201, "null": 201, `"0"`: 400, "0": 400, "0.5": 400, `"fast"`: 400} {
-		if rec := w.call("POST", "/v1/keys", adminKey, `{"tenant":"acme","permissions":["tokens:read"],"max_rate":`+rate+`}`); rec.Code != code {
-			t.Errorf("%s: %d %s, want %d", rate, rec.Code, textOf(rec), code)
+		if rec := w.Call("POST", "/v1/keys", apitest.AdminKey, `{"tenant":"acme","permissions":["tokens:read"],"max_rate":`+rate+`}`); rec.Code != code {
+			t.Errorf("%s: %d %s, want %d", rate, rec.Code, apitest.TextOf(rec), code)
 		}
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/internal/web/httpapi"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -71,7 +72,7 @@ var userRoutes = map[string]userRoute{
 	"POST /v1/accounts:import":                       {reach: connects, body: importOfID + "\n"},
 	"POST /v1/accounts:device":                       {reach: connects, body: `{"tenant":"acme","account":"ID","integration":"github"}`},
 	"POST /v1/links":                                 {reach: connects, body: `{"tenant":"acme","account":"ID","integration":"github"}`},
-	"GET /v1/accounts:device/{id}":                   {path: "/v1/accounts:device/" + linkMark},
+	"GET /v1/accounts:device/{id}":                   {path: "/v1/accounts:device/" + apitest.LinkMark},
 	"POST /v1/links:confirm":                         {body: `{"code":"c1","user":"` + ann + `"}`},
 	"POST /v1/keys:mint":                             {body: `{"user":"` + ann + `"}`},
 	"POST /v1/sessions":                              {body: `{"tenant":"acme","user":"` + ann + `"}`},
@@ -169,30 +170,30 @@ const ann, annsAccount = "ann's|id", "ann-s-mail"
 
 // usersWorld has an account of Ann, which alone uses the integration mail, one of Bob, and shared ones.
 type usersWorld struct {
-	*world
+	*apitest.World
 	callers map[string]string // API keys and sessions
 }
 
 func newUsersWorld(t *testing.T) usersWorld {
 	t.Helper()
-	w := usersWorld{newWorld(t), map[string]string{}}
-	if rec := w.call("PUT", "/v1/integrations/mail", adminKey, `{"mcp_url":"https://mcp.example.com/mcp"}`); rec.Code != http.StatusCreated {
+	w := usersWorld{apitest.NewWorld(t), map[string]string{}}
+	if rec := w.Call("PUT", "/v1/integrations/mail", apitest.AdminKey, `{"mcp_url":"https://mcp.example.com/mcp"}`); rec.Code != http.StatusCreated {
 		t.Fatal(rec.Body)
 	}
 	for _, a := range []struct{ id, user, integration string }{{annsAccount, ann, "mail"}, {"bobs", "bob", "github"}} {
-		w.seed("acme", a.id, a.integration)
-		r := w.records[model.Ref{Tenant: "acme", ID: a.id}]
-		r.User, r.DisplayName, r.Labels, r.secret = a.user, a.user, map[string]string{"of": a.user}, model.NewSecret(a.user)
-		w.events.Add(1, model.Event{ID: a.id, Type: model.EventCreated, Ref: r.Ref, User: a.user, Labels: model.LabelSetOf(r.Labels), Integration: a.integration})
+		w.Seed("acme", a.id, a.integration)
+		r := w.Records[model.Ref{Tenant: "acme", ID: a.id}]
+		r.User, r.DisplayName, r.Labels, r.Secret = a.user, a.user, map[string]string{"of": a.user}, model.NewSecret(a.user)
+		w.Events.Add(1, model.Event{ID: a.id, Type: model.EventCreated, Ref: r.Ref, User: a.user, Labels: model.LabelSetOf(r.Labels), Integration: a.integration})
 	}
-	w.fakeConnect.device = connect.Device{ID: linkMark, Ref: model.Ref{Tenant: "acme", ID: annsAccount}, User: ann, Integration: "mail"}
+	w.FakeConnect.Device = connect.Device{ID: apitest.LinkMark, Ref: model.Ref{Tenant: "acme", ID: annsAccount}, User: ann, Integration: "mail"}
 	all := slices.DeleteFunc(wire.Permissions(), func(p string) bool { return p == wire.PermAdmin })
 	for name, user := range map[string]string{"ann": ann, "bob": "bob", "tenant": ""} {
-		key := w.key(t, access.Key{Tenant: "acme", User: user, Permissions: all})
+		key := w.Key(t, access.Key{Tenant: "acme", User: user, Permissions: all})
 		w.callers[name+"'s key"] = key
-		w.callers[name+"'s session"] = body(t, w.call("POST", "/v1/sessions", key, `{"tenant":"acme","allow":["connect","disconnect","rename"]}`))["key"].(string)
+		w.callers[name+"'s session"] = body(t, w.Call("POST", "/v1/sessions", key, `{"tenant":"acme","allow":["connect","disconnect","rename"]}`))["key"].(string)
 	}
-	w.callers["bob's minted key"] = body(t, w.call("POST", "/v1/keys:mint", w.callers["tenant's key"], `{"user":"bob"}`))["key"].(string)
+	w.callers["bob's minted key"] = body(t, w.Call("POST", "/v1/keys:mint", w.callers["tenant's key"], `{"user":"bob"}`))["key"].(string)
 	return w
 }
 
@@ -209,13 +210,13 @@ func (w usersWorld) send(route string, r userRoute, caller, id string) (int, str
 	} else if path == "/v1/mcp" {
 		headers[1] += ", text/event-stream"
 	}
-	rec := w.call(method, path, w.callers[caller], strings.ReplaceAll(r.body, "ID", id), headers...)
+	rec := w.Call(method, path, w.callers[caller], strings.ReplaceAll(r.body, "ID", id), headers...)
 	return rec.Code, rec.Body.String()
 }
 
 func (w usersWorld) snapshot() map[model.Ref]model.Account {
 	all := make(map[model.Ref]model.Account)
-	for ref, r := range w.records {
+	for ref, r := range w.Records {
 		all[ref] = r.Clone()
 	}
 	return all
@@ -246,7 +247,7 @@ func TestNoRouteShowsAnotherUsersAccount(t *testing.T) {
 			continue // constant, and their prose may have any word
 		}
 		for _, caller := range []string{"bob's key", "bob's minted key", "bob's session", "tenant's session"} {
-			w.fakeConnect.created = nil
+			w.FakeConnect.Created = nil
 			status, answer := w.send(route, r, caller, annsAccount)
 			if r.reach == connects {
 				answer = strings.ReplaceAll(answer, annsAccount, "") // the caller has named it
@@ -257,7 +258,7 @@ func TestNoRouteShowsAnotherUsersAccount(t *testing.T) {
 			if mentionsAnn(answer) || status == http.StatusInternalServerError {
 				t.Errorf("%s with %s: %d %s", route, caller, status, answer)
 			}
-			if !reflect.DeepEqual(w.snapshot(), before) || len(w.fakeConnect.created) > 0 {
+			if !reflect.DeepEqual(w.snapshot(), before) || len(w.FakeConnect.Created) > 0 {
 				t.Fatalf("%s with %s has changed an account or made a link", route, caller)
 			}
 			if r.reach == uses || r.reach == changes {
@@ -320,7 +321,7 @@ func TestListsFilterByUserAndLabel(t *testing.T) {
 		{"bob", "find=ann", "[]"},
 	} {
 		var ids []any
-		for _, a := range body(t, w.call("GET", "/v1/accounts?"+c.query, w.callers[c.caller+"'s key"], ""))["accounts"].([]any) {
+		for _, a := range body(t, w.Call("GET", "/v1/accounts?"+c.query, w.callers[c.caller+"'s key"], ""))["accounts"].([]any) {
 			ids = append(ids, a.(map[string]any)["id"])
 		}
 		if got := fmt.Sprint(ids); got != c.want {
@@ -332,8 +333,8 @@ func TestListsFilterByUserAndLabel(t *testing.T) {
 // TestRequestsCannotWidenAUser has the values that an unset variable or a curious agent would send.
 func TestRequestsCannotWidenAUser(t *testing.T) {
 	w := newUsersWorld(t)
-	w.callers["admin's key"] = adminKey
-	w.callers["agent's key"] = w.key(t, access.Key{Tenant: "acme", ConfirmURL: "https://app.example.com/c", Agent: "bot", Permissions: []string{wire.PermLinksCreate, wire.PermAccountsRead}})
+	w.callers["admin's key"] = apitest.AdminKey
+	w.callers["agent's key"] = w.Key(t, access.Key{Tenant: "acme", ConfirmURL: "https://app.example.com/c", Agent: "bot", Permissions: []string{wire.PermLinksCreate, wire.PermAccountsRead}})
 	const link = `{"tenant":"acme","integration":"github",`
 	for _, c := range []struct {
 		caller, route, body string
@@ -374,21 +375,21 @@ func TestRequestsCannotWidenAUser(t *testing.T) {
 }
 
 func TestLinksInheritFromTheirKeyAndSession(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	const at = "https://app.example.com/c"
-	key := w.key(t, access.Key{Tenant: "acme", User: "bob", ConfirmURL: at, Permissions: []string{wire.PermLinksCreate, wire.PermAccountsRead}})
-	session := body(t, w.call("POST", "/v1/sessions", key, `{"tenant":"acme","labels":{"plan":"pro"},"allow":["connect"]}`))["key"].(string)
-	w.call("POST", "/v1/links", key, `{"tenant":"acme","integration":"github","labels":{"plan":"pro"}}`)
-	w.call("POST", "/v1/session/links", session, `{"integration":"github"}`)
-	if len(w.fakeConnect.created) != 2 {
-		t.Fatalf("%d links were made", len(w.fakeConnect.created))
+	key := w.Key(t, access.Key{Tenant: "acme", User: "bob", ConfirmURL: at, Permissions: []string{wire.PermLinksCreate, wire.PermAccountsRead}})
+	session := body(t, w.Call("POST", "/v1/sessions", key, `{"tenant":"acme","labels":{"plan":"pro"},"allow":["connect"]}`))["key"].(string)
+	w.Call("POST", "/v1/links", key, `{"tenant":"acme","integration":"github","labels":{"plan":"pro"}}`)
+	w.Call("POST", "/v1/session/links", session, `{"integration":"github"}`)
+	if len(w.FakeConnect.Created) != 2 {
+		t.Fatalf("%d links were made", len(w.FakeConnect.Created))
 	}
-	for i, n := range w.fakeConnect.created {
+	for i, n := range w.FakeConnect.Created {
 		if n.User != "bob" || n.ConfirmURL != at || n.Labels["plan"] != "pro" {
 			t.Errorf("link %d: %+v", i, n)
 		}
 	}
-	if answer := w.call("GET", "/v1/session/connections", session, "").Body.String(); strings.Count(answer, `"shared":true,"can_reconnect":false`) != 2 {
+	if answer := w.Call("GET", "/v1/session/connections", session, "").Body.String(); strings.Count(answer, `"shared":true,"can_reconnect":false`) != 2 {
 		t.Errorf("the shared accounts are shown as %s", answer)
 	}
 }
@@ -396,11 +397,11 @@ func TestLinksInheritFromTheirKeyAndSession(t *testing.T) {
 func TestDashboardShowsAnAccountsUserOnlyToThoseWhoSeeIt(t *testing.T) {
 	w := newUsersWorld(t)
 	for caller, sees := range map[string]bool{"tenant's key": true, "ann's key": true, "bob's key": false} {
-		p := w.signIn(t, w.callers[caller])
-		if page := p.get("/ui/accounts/acme/" + annsAccount).Body.String(); strings.Contains(page, "<dt>User</dt><dd>ann&#39;s|id</dd>") != sees {
+		p := w.SignIn(t, w.callers[caller])
+		if page := p.Get("/ui/accounts/acme/" + annsAccount).Body.String(); strings.Contains(page, "<dt>User</dt><dd>ann&#39;s|id</dd>") != sees {
 			t.Errorf("the account's page for %s: %s", caller, page)
 		}
-		if page := p.get("/ui/accounts").Body.String(); mentionsAnn(page) != sees {
+		if page := p.Get("/ui/accounts").Body.String(); mentionsAnn(page) != sees {
 			t.Errorf("the list for %s: %s", caller, page)
 		}
 	}

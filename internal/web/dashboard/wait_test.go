@@ -1,19 +1,20 @@
-package httpapi_test
+package dashboard_test
 
 import (
 	"testing"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 )
 
 func TestAnAccountsPageSaysWhatWaits(t *testing.T) {
-	w := newWorld(t)
-	p := w.signIn(t, adminKey)
+	w := apitest.NewWorld(t)
+	p := w.SignIn(t, apitest.AdminKey)
 	const page, says = "/ui/accounts/acme/gh", "The refresh waits because the provider has asked for a pause"
-	p.seesNot(page, says)
-	a := w.records[model.Ref{Tenant: "acme", ID: "gh"}]
+	p.SeesNot(page, says)
+	a := w.Records[model.Ref{Tenant: "acme", ID: "gh"}]
 	a.Wait = model.Wait{Work: model.WorkRefresh, Cause: model.CauseRetryAfter, Scope: model.ScopeIntegration}
-	p.sees(page, "Waiting", says)
+	p.Sees(page, "Waiting", says)
 	a.Failures = 2
-	p.sees(page, "Refreshes fail", says)
+	p.Sees(page, "Refreshes fail", says)
 }

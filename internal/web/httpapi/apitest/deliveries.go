@@ -1,4 +1,4 @@
-package httpapi_test
+package apitest
 
 import (
 	"context"
@@ -14,11 +14,11 @@ import (
 // fakeDeliveries has prepared deliveries, and remembers its last calls.
 type fakeDeliveries struct {
 	mu       sync.Mutex
-	listed   []delivery.Listed
-	query    delivery.Query
-	cursor   delivery.Cursor
-	replayed delivery.Replay
-	group    *uint16
+	Listed   []delivery.Listed
+	Query    delivery.Query
+	Cursor   delivery.Cursor
+	Replayed delivery.Replay
+	Group    *uint16
 }
 
 func (f *fakeDeliveries) CheckReach(_ context.Context, address string) error {
@@ -35,17 +35,25 @@ func (f *fakeDeliveries) Test(context.Context, string) (webhook.Attempt, error) 
 func (f *fakeDeliveries) Deliveries(_ context.Context, q delivery.Query, c delivery.Cursor) ([]delivery.Listed, delivery.Cursor, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.query, f.cursor = q, c
-	if len(f.listed) > q.Limit {
-		last := f.listed[q.Limit-1]
-		return f.listed[:q.Limit], delivery.Cursor{Group: last.Group, Place: last.Place}, nil
+	f.Query, f.Cursor = q, c
+	if len(f.Listed) > q.Limit {
+		last := f.Listed[q.Limit-1]
+		return f.Listed[:q.Limit], delivery.Cursor{Group: last.Group, Place: last.Place}, nil
 	}
-	return f.listed, delivery.Cursor{}, nil
+	return f.Listed, delivery.Cursor{}, nil
 }
 
 func (f *fakeDeliveries) Replay(_ context.Context, r delivery.Replay, group *uint16) (int, bool, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.replayed, f.group = r, group
+	f.Replayed, f.Group = r, group
 	return 3, false, nil
+}
+
+// SampleDelivery is a delivery that failed once.
+func SampleDelivery(pos uint64) delivery.Listed {
+	return delivery.Listed{Group: 3, Delivery: delivery.Delivery{
+		Webhook: "hook", Place: delivery.Place{At: 5, Pos: pos}, State: delivery.Pending, Attempts: 1, LastAt: time.Now(), NextAt: time.Now(), Status: 500,
+		Event: model.Event{ID: "e1", Type: model.EventAuthError, Ref: model.Ref{Tenant: "acme", ID: "a"}, Integration: "crm", At: time.Now()},
+	}}
 }

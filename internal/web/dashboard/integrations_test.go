@@ -1,4 +1,4 @@
-package httpapi_test
+package dashboard_test
 
 import (
 	"html"
@@ -10,6 +10,7 @@ import (
 
 	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/registry/access"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -36,110 +37,110 @@ func filledIn(page string, changes ...string) (fields []string) {
 }
 
 func TestEditingChangesOnlyWhatWasTyped(t *testing.T) {
-	w := newWorld(t)
+	w := apitest.NewWorld(t)
 	const api, page = "/v1/integrations/crm", "/ui/integrations/crm/edit"
-	if rec := w.call("PUT", api, adminKey, `{"provider":"github","client_id":"c","client_secret":"s","scopes":["repo","read:org"],"display_name":"Acme <b>",
+	if rec := w.Call("PUT", api, apitest.AdminKey, `{"provider":"github","client_id":"c","client_secret":"s","scopes":["repo","read:org"],"display_name":"Acme <b>",
 		"scope_descriptions":{"repo":"Code"},"return_origins":["https://app.example"],"authorization_params":{"a":"b&c"}}`); rec.Code != 201 {
 		t.Fatalf("%d %s", rec.Code, rec.Body)
 	}
 	stored := func() string {
-		return regexp.MustCompile(`"updated_at":"[^"]+"`).ReplaceAllString(w.call("GET", api, adminKey, "").Body.String(), "")
+		return regexp.MustCompile(`"updated_at":"[^"]+"`).ReplaceAllString(w.Call("GET", api, apitest.AdminKey, "").Body.String(), "")
 	}
-	p, before := w.signIn(t, adminKey), stored()
-	form := p.get(page).Body.String()
+	p, before := w.SignIn(t, apitest.AdminKey), stored()
+	form := p.Get(page).Body.String()
 	for _, wrong := range [][]string{{"settings", "{"}, {"settings", "[]"}, {"settings", `{"client_id":"x"}`}, {"settings", `{"tokn_url":"x"}`}, {"return_origins", "ftp://x/y"}} {
-		if rec := p.post(page, filledIn(form, wrong...)...); rec.Code != 400 || !strings.Contains(html.UnescapeString(rec.Body.String()), wrong[1]) {
-			t.Errorf("%q: %s", wrong, textOf(rec))
+		if rec := p.Post(page, filledIn(form, wrong...)...); rec.Code != 400 || !strings.Contains(html.UnescapeString(rec.Body.String()), wrong[1]) {
+			t.Errorf("%q: %s", wrong, apitest.TextOf(rec))
 		}
 	}
-	if rec := p.post(page, filledIn(form)...); rec.Code != 303 || stored() != before {
-		t.Errorf("saving without a change makes\n%s\nof\n%s\n%s", stored(), before, textOf(rec))
+	if rec := p.Post(page, filledIn(form)...); rec.Code != 303 || stored() != before {
+		t.Errorf("saving without a change makes\n%s\nof\n%s\n%s", stored(), before, apitest.TextOf(rec))
 	}
-	form = p.get(page).Body.String()
-	p.post(page, filledIn(form, "scopes", "repo\r\ngist")...)
+	form = p.Get(page).Body.String()
+	p.Post(page, filledIn(form, "scopes", "repo\r\ngist")...)
 	want := strings.Replace(before, "read:org", "gist", 1)
 	if stored() != want {
 		t.Errorf("the integration is\n%s\nwant\n%s", stored(), want)
 	}
-	if rec := p.post(page, filledIn(form, "client_id", "other")...); rec.Code != 409 || stored() != want {
-		t.Errorf("an outdated form: %s", textOf(rec))
+	if rec := p.Post(page, filledIn(form, "client_id", "other")...); rec.Code != 409 || stored() != want {
+		t.Errorf("an outdated form: %s", apitest.TextOf(rec))
 	}
 }
 
 func TestOperatorPausesAndResumesAnIntegration(t *testing.T) {
-	w := newWorld(t)
-	w.call("PUT", "/v1/integrations/books", adminKey, `{"provider":"github","client_id":"c","refresh_token_idle_seconds":5184000}`)
-	p := w.signIn(t, adminKey)
-	p.sees("/ui/integrations/books/pause", "provider_unavailable", "has not been used for 60 days")
-	p.post("/ui/integrations/books/pause", "reason", "We are <moving>")
-	p.sees("/ui/integrations/books", "Paused", "We are &lt;moving&gt;", "/books/resume")
-	p.post("/ui/integrations/books/resume")
-	if in, _ := w.registry.Integration("books"); in.Pause.On() {
+	w := apitest.NewWorld(t)
+	w.Call("PUT", "/v1/integrations/books", apitest.AdminKey, `{"provider":"github","client_id":"c","refresh_token_idle_seconds":5184000}`)
+	p := w.SignIn(t, apitest.AdminKey)
+	p.Sees("/ui/integrations/books/pause", "provider_unavailable", "has not been used for 60 days")
+	p.Post("/ui/integrations/books/pause", "reason", "We are <moving>")
+	p.Sees("/ui/integrations/books", "Paused", "We are &lt;moving&gt;", "/books/resume")
+	p.Post("/ui/integrations/books/resume")
+	if in, _ := w.Registry.Integration("books"); in.Pause.On() {
 		t.Error("the integration is still paused")
 	}
 }
 
 func TestCorrectionsOfACheckAreSavedOnlyAfterAReview(t *testing.T) {
-	w := newWorld(t)
-	p := w.signIn(t, adminKey)
-	found := p.post("/ui/integrations/github/check", "account", "acme/gh", "step", wire.StepRefresh).Body.String()
+	w := apitest.NewWorld(t)
+	p := w.SignIn(t, apitest.AdminKey)
+	found := p.Post("/ui/integrations/github/check", "account", "acme/gh", "step", wire.StepRefresh).Body.String()
 	if !strings.Contains(found, "1 difference from") {
 		t.Fatalf("the findings: %s", found)
 	}
-	review := p.post("/ui/integrations/github/correct", filledIn(found)...).Body.String()
-	if in, _ := w.registry.Integration("github"); len(in.Overrides) > 0 {
+	review := p.Post("/ui/integrations/github/correct", filledIn(found)...).Body.String()
+	if in, _ := w.Registry.Integration("github"); len(in.Overrides) > 0 {
 		t.Fatalf("before the review, the settings are %s", in.Overrides)
 	}
-	p.post("/ui/integrations/github/edit", filledIn(review)...)
-	if in, _ := w.registry.Integration("github"); string(in.Overrides["refresh_rotation"]) != `"rotating"` {
+	p.Post("/ui/integrations/github/edit", filledIn(review)...)
+	if in, _ := w.Registry.Integration("github"); string(in.Overrides["refresh_rotation"]) != `"rotating"` {
 		t.Errorf("after the review, the settings are %s", in.Overrides)
 	}
 }
 
 func TestJobsAreOnlyForThoseWhoMay(t *testing.T) {
-	w := newWorld(t)
-	p := w.signIn(t, w.key(t, access.Key{Tenant: wire.All, Permissions: []string{wire.PermAccountsRead}}))
-	p.get("/ui/accounts")
-	p.seesNot("/ui/integrations/github", "/edit", "/pause", "/check", "/ui/connect", "/ui/bulk")
-	p.seesNot("/ui/accounts", "/ui/bulk", "/ui/connect")
+	w := apitest.NewWorld(t)
+	p := w.SignIn(t, w.Key(t, access.Key{Tenant: wire.All, Permissions: []string{wire.PermAccountsRead}}))
+	p.Get("/ui/accounts")
+	p.SeesNot("/ui/integrations/github", "/edit", "/pause", "/check", "/ui/connect", "/ui/bulk")
+	p.SeesNot("/ui/accounts", "/ui/bulk", "/ui/connect")
 	for _, path := range []string{
 		"/ui/integrations/github/edit", "/ui/integrations/github/pause", "/ui/integrations/github/check", "/ui/integrations/github/release",
 		"/ui/webhooks/new", "/ui/bulk/links", "/ui/bulk/refresh", "/ui/bulk/disconnect", "/ui/connect?integration=github",
 	} {
 		form := []string{"integration", "github", "tenant", "acme", "id", "new", "account", "acme/gh", "sure", "yes"}
-		if get, post := p.get(path), p.post(path, form...); get.Code != 403 || post.Code != 403 || !strings.Contains(post.Body.String(), "permission") {
-			t.Errorf("%s: %d, and its form %s", path, get.Code, textOf(post))
+		if get, post := p.Get(path), p.Post(path, form...); get.Code != 403 || post.Code != 403 || !strings.Contains(post.Body.String(), "permission") {
+			t.Errorf("%s: %d, and its form %s", path, get.Code, apitest.TextOf(post))
 		}
 	}
 }
 
 func TestOperatorSetsUpACustomersOwnIntegration(t *testing.T) {
-	w := newWorld(t)
-	p := w.signIn(t, adminKey)
-	p.sees("/ui/integrations", `href="/ui/start"`)
-	p.sees("/ui/start", "/ui/start?provider=github", "/ui/start?provider=slack")
-	p.sees("/ui/start?search=xero", "/ui/start?provider=xero")
-	rec := p.post("/ui/start", "provider", "salesforce", "id", "crm~acme", "tenant", "acme", "client_id", "c1", "secret", "s")
-	if in, ok := w.registry.Integration("crm~acme"); !ok || in.ClientID != "c1" || rec.Code != 303 {
-		t.Errorf("the integration is %+v after %s", in, textOf(rec))
+	w := apitest.NewWorld(t)
+	p := w.SignIn(t, apitest.AdminKey)
+	p.Sees("/ui/integrations", `href="/ui/start"`)
+	p.Sees("/ui/start", "/ui/start?provider=github", "/ui/start?provider=slack")
+	p.Sees("/ui/start?search=xero", "/ui/start?provider=xero")
+	rec := p.Post("/ui/start", "provider", "salesforce", "id", "crm~acme", "tenant", "acme", "client_id", "c1", "secret", "s")
+	if in, ok := w.Registry.Integration("crm~acme"); !ok || in.ClientID != "c1" || rec.Code != 303 {
+		t.Errorf("the integration is %+v after %s", in, apitest.TextOf(rec))
 	}
 }
 
 // TestEveryProviderCanBeSetUp with the fields that its form has, so that a link can be made.
 func TestEveryProviderCanBeSetUp(t *testing.T) {
-	w := newWorld(t)
-	p := w.signIn(t, adminKey)
-	for _, entry := range w.registry.Providers() {
+	w := apitest.NewWorld(t)
+	p := w.SignIn(t, apitest.AdminKey)
+	for _, entry := range w.Registry.Providers() {
 		if entry.ID == wire.ProviderCustom {
 			continue
 		}
-		form := p.get("/ui/start?provider=" + url.QueryEscape(entry.ID)).Body.String()
+		form := p.Get("/ui/start?provider=" + url.QueryEscape(entry.ID)).Body.String()
 		typed := []string{"id", "new", "client_id", "AKIAIOSFODNN7EXAMPLE", "secret", "the-secret", "scopes", "read", "client_key", wire.GenerateKey + ":ES256"}
 		for _, required := range requiredSetting.FindAllStringSubmatch(form, -1) {
 			typed = append(typed, required[1], "acme")
 		}
-		rec := p.post("/ui/start", filledIn(form, typed...)...)
-		in, ok := w.registry.Integration("new")
+		rec := p.Post("/ui/start", filledIn(form, typed...)...)
+		in, ok := w.Registry.Integration("new")
 		if !ok {
 			t.Errorf("%s: %s", entry.ID, regexp.MustCompile(`(role="alert"|class="fault"[^>]*)>[^<]*`).FindAllString(rec.Body.String(), -1))
 			continue
@@ -147,9 +148,9 @@ func TestEveryProviderCanBeSetUp(t *testing.T) {
 		if hasPage := entry.AuthorizationURL != "" || !entry.ConnectBy.IsConsentOnly(); hasPage && (rec.Code != 303 || !connect.CanConnect(in) || in.Entry.UnmetRequirement(true) != nil) {
 			t.Errorf("%s: no link can be made: %d", entry.ID, rec.Code)
 		} else if !hasPage && !strings.Contains(rec.Body.String(), `action="/ui/connect"`) && rec.Code != 303 {
-			t.Errorf("%s: no way to connect is offered: %s", entry.ID, textOf(rec))
+			t.Errorf("%s: no way to connect is offered: %s", entry.ID, apitest.TextOf(rec))
 		}
-		if rec := w.call("DELETE", "/v1/integrations/new", adminKey, ""); rec.Code/100 != 2 {
+		if rec := w.Call("DELETE", "/v1/integrations/new", apitest.AdminKey, ""); rec.Code/100 != 2 {
 			t.Fatalf("%d %s", rec.Code, rec.Body)
 		}
 	}

@@ -1,4 +1,4 @@
-package httpapi_test
+package dashboard_test
 
 import (
 	"regexp"
@@ -8,100 +8,101 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/monitoring/health"
+	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 )
 
 // TestPagesSayOnlyThatWorksWhatDid: what nobody has tried is not green.
 func TestPagesSayOnlyThatWorksWhatDid(t *testing.T) {
-	w := newWorld(t)
-	w.facts = func(f *health.Facts) { f.Memory, f.Away = health.Memory{}, nil }
-	p := w.signIn(t, adminKey)
+	w := apitest.NewWorld(t)
+	w.Facts = func(f *health.Facts) { f.Memory, f.Away = health.Memory{}, nil }
+	p := w.SignIn(t, apitest.AdminKey)
 	const page, working, untried = "/ui/integrations/slack", "The provider accepts this client since", "Not confirmed yet"
 	accept := func() {
 		t.Helper()
-		in, _ := w.registry.Integration("slack")
-		if err := w.registry.MarkRecovered(t.Context(), "slack", in.Version); err != nil {
+		in, _ := w.Registry.Integration("slack")
+		if err := w.Registry.MarkRecovered(t.Context(), "slack", in.Version); err != nil {
 			t.Fatal(err)
 		}
 	}
 	check := func(when, has, lacks string) {
 		t.Helper()
 		t.Log(when)
-		p.sees(page, has)
-		p.seesNot(page, lacks)
+		p.Sees(page, has)
+		p.SeesNot(page, lacks)
 	}
 	check("new", untried, working)
-	p.sees("/ui/integrations", "not confirmed yet")
-	p.sees("/ui/", "not confirmed yet")
-	p.post("/ui/start", "tenant", "acme", "id", "crm", "provider", "salesforce", "client_id", "c1", "secret", "s")
-	p.sees("/ui/integrations/crm", "Not tried yet") // it has no accounts
+	p.Sees("/ui/integrations", "not confirmed yet")
+	p.Sees("/ui/", "not confirmed yet")
+	p.Post("/ui/start", "tenant", "acme", "id", "crm", "provider", "salesforce", "client_id", "c1", "secret", "s")
+	p.Sees("/ui/integrations/crm", "Not tried yet") // it has no accounts
 	accept()
 	check("after a token", working, untried)
-	p.post(page+"/branding", "display_name", "Acme")
+	p.Post(page+"/branding", "display_name", "Acme")
 	check("with another name", working, untried)
-	p.post(page+"/secret", "secret", "another")
+	p.Post(page+"/secret", "secret", "another")
 	check("with another secret", untried, working)
 	accept()
-	in, _ := w.registry.Integration("slack")
-	if err := w.registry.MarkBroken(t.Context(), "slack", in.Version, "invalid_client"); err != nil {
+	in, _ := w.Registry.Integration("slack")
+	if err := w.Registry.MarkBroken(t.Context(), "slack", in.Version, "invalid_client"); err != nil {
 		t.Fatal(err)
 	}
 	check("refused", "The provider refuses this client", working)
-	p.post(page+"/secret", "secret", "a third one")
+	p.Post(page+"/secret", "secret", "a third one")
 	check("corrected", untried, working)
 }
 
 // TestFindingIsOnEachPageThatItIsAbout, and leads there.
 func TestFindingIsOnEachPageThatItIsAbout(t *testing.T) {
-	w := newWorld(t)
-	w.seed("acme", "dead", "github")
-	w.records[model.Ref{Tenant: "acme", ID: "dead"}].State = model.StateNeedsReauth
-	p := w.signIn(t, adminKey)
+	w := apitest.NewWorld(t)
+	w.Seed("acme", "dead", "github")
+	w.Records[model.Ref{Tenant: "acme", ID: "dead"}].State = model.StateNeedsReauth
+	p := w.SignIn(t, apitest.AdminKey)
 	const finding, list = "50% of github accounts need reauth since", "/ui/accounts?integration=github&amp;state=needs_reauth"
-	p.sees("/ui/", "5 of 10 github accounts need reauth (50%)", `href="`+list+`"`)
-	p.seesNot("/ui/", "grantd accounts list") // the page that it leads to can do it
+	p.Sees("/ui/", "5 of 10 github accounts need reauth (50%)", `href="`+list+`"`)
+	p.SeesNot("/ui/", "grantd accounts list") // the page that it leads to can do it
 	for _, path := range []string{strings.ReplaceAll(list, "&amp;", "&"), "/ui/integrations/github", "/ui/accounts/acme/dead"} {
-		p.sees(path, finding)
+		p.Sees(path, finding)
 	}
 	for _, path := range []string{"/ui/integrations/slack", "/ui/accounts/acme/sl", "/ui/accounts?integration=slack&state=needs_reauth", "/ui/cluster"} {
-		p.seesNot(path, finding)
+		p.SeesNot(path, finding)
 	}
 
 	now := time.Now()
-	w.facts = func(f *health.Facts) {
+	w.Facts = func(f *health.Facts) {
 		f.Now, f.Memory = now, health.Memory{}
 		f.Reports[0].Providers = map[string]model.ProviderHealth{"github": {Contact: model.Contact{FailingSince: now.Add(-time.Hour), Failed: now, Reason: "HTTP 502"}}}
 	}
 	for _, path := range []string{"/ui/", "/ui/integrations/github", "/ui/accounts/acme/gh"} {
-		p.sees(path, "HTTP 502")
+		p.Sees(path, "HTTP 502")
 	}
-	p.seesNot("/ui/accounts/acme/sl", "HTTP 502")
-	w.facts = nil
-	p.sees("/ui/cluster", "Node n2 is away")
-	p.sees("/ui/", "Node n2 is away.", `href="/ui/cluster#nodes"`)
+	p.SeesNot("/ui/accounts/acme/sl", "HTTP 502")
+	w.Facts = nil
+	p.Sees("/ui/cluster", "Node n2 is away")
+	p.Sees("/ui/", "Node n2 is away.", `href="/ui/cluster#nodes"`)
 }
 
 // TestFirstStartShowsTheWayToAToken, and what to register before an integration is made.
 func TestFirstStartShowsTheWayToAToken(t *testing.T) {
-	w := newWorld(t)
-	w.facts = func(f *health.Facts) {
+	w := apitest.NewWorld(t)
+	w.Facts = func(f *health.Facts) {
 		*f = health.Facts{Now: f.Now, Shards: 1, Reports: []health.Report{{Node: "n1", Shards: []uint16{0}}}}
 	}
-	p := w.signIn(t, adminKey)
-	p.sees("/ui/", `href="/ui/start">Connect the first account`)
-	p.seesNot("/ui/", "All is well")
-	p.sees("/ui/start?provider=salesforce", `id="callback" readonly value="https://grants.example.com/callback"`)
+	p := w.SignIn(t, apitest.AdminKey)
+	p.Sees("/ui/", `href="/ui/start">Connect the first account`)
+	p.SeesNot("/ui/", "All is well")
+	p.Sees("/ui/start?provider=salesforce", `id="callback" readonly value="https://grants.example.com/callback"`)
 }
 
 // TestOneStateHasOneName.
 func TestOneStateHasOneName(t *testing.T) {
-	w := newWorld(t)
-	w.seed("acme", "dead", "github")
-	r := w.records[model.Ref{Tenant: "acme", ID: "dead"}]
+	w := apitest.NewWorld(t)
+	w.Seed("acme", "dead", "github")
+	r := w.Records[model.Ref{Tenant: "acme", ID: "dead"}]
 	r.State, r.Reason = model.StateNeedsReauth, "invalid_grant"
-	r.lines = append(r.lines, model.NumberedLine{Number: 9, Line: model.Line{What: model.WhatNeedsReauth}})
-	p := w.signIn(t, adminKey)
+	r.Lines = append(r.Lines, model.NumberedLine{Number: 9, Line: model.Line{What: model.WhatNeedsReauth}})
+	p := w.SignIn(t, apitest.AdminKey)
 	for _, path := range []string{"/ui/", "/ui/accounts", "/ui/accounts/acme/dead", "/ui/integrations", "/ui/integrations/github", "/ui/events"} {
-		page := p.get(path).Body.String()
+		page := p.Get(path).Body.String()
 		if !regexp.MustCompile(`(?i)needs? reauth`).MatchString(page) {
 			t.Errorf("%s does not name the state: %s", path, page)
 		}
@@ -109,16 +110,16 @@ func TestOneStateHasOneName(t *testing.T) {
 			t.Errorf("%s calls it %q", path, other)
 		}
 	}
-	p.sees("/ui/integrations", `class="number">Need reauth`, `class="number more">Active`) // on phones, the more important one stays
+	p.Sees("/ui/integrations", `class="number">Need reauth`, `class="number more">Active`) // on phones, the more important one stays
 }
 
 // TestSilentNodesLeaveDoubt: a node that does not answer may know of trouble.
 func TestSilentNodesLeaveDoubt(t *testing.T) {
-	w := newWorld(t)
-	w.facts = func(f *health.Facts) { f.Memory, f.Away = health.Memory{}, nil }
-	p := w.signIn(t, adminKey)
+	w := apitest.NewWorld(t)
+	w.Facts = func(f *health.Facts) { f.Memory, f.Away = health.Memory{}, nil }
+	p := w.SignIn(t, apitest.AdminKey)
 	for _, path := range []string{"/ui/", "/ui/cluster"} {
-		p.sees(path, "Nothing is found, but not all is known", "n3")
-		p.seesNot(path, "All is well", `class="card status good"`)
+		p.Sees(path, "Nothing is found, but not all is known", "n3")
+		p.SeesNot(path, "All is well", `class="card status good"`)
 	}
 }

@@ -1,0 +1,49 @@
+package apitest
+
+import (
+	"context"
+	"encoding/json"
+	"strings"
+	"time"
+
+	"github.com/grantd/grantd/internal/apiauth"
+	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry"
+)
+
+// fakeGrants returns a made-up proof and checks no issuer.
+type fakeGrants struct{}
+
+func (fakeGrants) Prove(_ context.Context, id string, p apiauth.Proof) (model.Secret, error) {
+	return model.NewSecret(strings.Join([]string{"proof", id, p.AccessToken.Reveal(), p.Method, p.URL, p.Nonce}, " ")), nil
+}
+
+func (fakeGrants) CheckIssuer(_ context.Context, in *registry.Integration) (*registry.Integration, error) {
+	return in, nil
+}
+
+// fakeMCP finds the same at every MCP server. If the URL contains "down", the server does
+// not answer.
+type fakeMCP struct{ *registry.Registry }
+
+func (f fakeMCP) Put(ctx context.Context, id, address string, spec registry.IntegrationSpec, secret model.Secret) (*registry.Integration, bool, error) {
+	if strings.Contains(address, "down") {
+		return nil, false, &model.Unavailable{Err: model.ErrProviderUnavailable, Reason: "no answer"}
+	}
+	spec.Provider, spec.ClientID = catalog.Custom, "made"
+	spec.Overrides = map[string]json.RawMessage{"token_url": json.RawMessage(`"https://as.example.com/token"`)}
+	spec.MCP = &registry.MCP{URL: address, Resource: address, Issuer: "https://as.example.com", Client: registry.ClientRegistered, Found: []string{"token_url"}, LookedAt: time.Now()}
+	return f.PutMCP(ctx, id, spec, registry.MCPClient{New: true, Secret: secret})
+}
+
+func (f fakeMCP) Document(id string) ([]byte, error) {
+	if _, ok := f.Integration(id); !ok {
+		return nil, model.ErrNotFound
+	}
+	return []byte(`{"client_id":"https://grants.example.com/oauth/client/` + id + `","client_name":"Acme","redirect_uris":[],"token_endpoint_auth_method":"none"}`), nil
+}
+
+func (fakeGrants) GrantID(_ context.Context, _, user string, _ map[string]string) ([]byte, error) {
+	return []byte("grant of " + user), nil
+}
