@@ -79,21 +79,21 @@ soak: sim chaos ## run for hours what is long by nature: many random lives, many
 	KILL_SEED=$(FIRST) KILLS=100 GRANTS=10000 $(GO) test -v -count 1 -timeout 12h ./tests/kill
 	CLUSTER_LONG=1 GRANTS=5000 $(GO) test -v -count 1 -timeout 1h -run 'TestLostNodesThatReturnEndNoGrant$$' ./tests/cluster
 	CLUSTER_LONG=1 $(GO) test -v -count 1 -timeout 1h -run 'TestEveryRecordSurvivesMixedVersions$$|TestNodesAreUpgradedOneByOne$$|TestRawValuesAreMendedByAnImport$$|TestAccountsAreFoundByFactsAcrossVersions$$' ./tests/cluster
-	dir=$$(mktemp -d) && echo "pictures of all pages: $$dir" && GRANTD_PICTURES=$$dir GRANTD_ALL_PICTURES=$$dir $(GO) test -count 1 -timeout 1h -run 'TestPicturesOfTheManual$$' ./tests
+	dir=$$(mktemp -d) && echo "pictures of all pages: $$dir" && GRANTD_PICTURES=$$dir GRANTD_ALL_PICTURES=$$dir $(GO) test -count 1 -timeout 1h -run 'TestPicturesOfTheManual$$' ./tests/pages
 	KUBERNETES_LONG=1 $(GO) test -v -count 1 -timeout 1h ./tests/kubernetes
 	$(GO) test -count 1 -timeout 2h -run TestTablesOfFrameworks ./internal/accountfile -tables.seeds 500
 	$(GO) test -count 1 -timeout 2h -run TestDamageAnywhere ./storage -damage.places 100 -damage.seed 0
 	$(GO) test -count 1 -run TestCrashInAnyStepOfAReplacement ./cluster/consensus -replacement.seed $(FIRST)
 	$(GO) test -count 1 -run TestEntriesReadForEachAccount ./actors -backlog.entries 1000000
 	$(GO) test -count 1 -timeout 2h -run TestNoGrantIsLostWhileAccountsChangeSides ./internal/cli -sides.seeds $(SEEDS)
-	PRODUCTS_LONG=1 $(GO) test -v -count 1 -timeout 1h -run 'TestReal(CouchDB|MinIO|Gitea)' ./tests
-	FIREWALL_FOR=5m $(GO) test -v -count 1 -timeout 1h -run 'TestFirewallLosesNobody$$' ./tests
-	MCP_ALL_CLIENTS=1 $(GO) test -v -count 1 -timeout 1h -run 'TestAgentsAskToConnect$$' ./tests
-	REAL_SERVERS=1 $(GO) test -v -count 1 -timeout 1h -run 'TestRealServer' ./tests
+	PRODUCTS_LONG=1 $(GO) test -v -count 1 -timeout 1h -run 'TestReal(CouchDB|MinIO|Gitea)' ./tests/credentials
+	FIREWALL_FOR=5m $(GO) test -v -count 1 -timeout 1h -run 'TestFirewallLosesNobody$$' ./tests/grants
+	MCP_ALL_CLIENTS=1 $(GO) test -v -count 1 -timeout 1h -run 'TestAgentsAskToConnect$$' ./tests/mcp
+	REAL_SERVERS=1 $(GO) test -v -count 1 -timeout 1h -run 'TestRealServer' ./tests/credentials
 
 .PHONY: pictures
 pictures: deps ## take the pictures of the dashboard and the component in docs again
-	GRANTD_PICTURES=$(CURDIR)/docs/pictures $(GO) test -count 1 -run 'TestPicturesOfTheManual$$|TestComponentInFrameworks$$' ./tests
+	GRANTD_PICTURES=$(CURDIR)/docs/pictures $(GO) test -count 1 -run 'TestPicturesOfTheManual$$|TestComponentInFrameworks$$' ./tests/pages
 
 .PHONY: deps
 deps: ## install what make test-all needs

@@ -50,7 +50,7 @@ func isOutsideModule(files fs.FS, folder string) bool {
 }
 
 // A pattern selects tests. It is a folder such as "storage", a tree such as "cluster/..." or "...",
-// or a folder and a name with wildcards, such as "tests:Test*InABrowser".
+// or a folder and a name with wildcards, such as "tests/pages:Test*InABrowser".
 type pattern string
 
 func (p pattern) matches(t test) bool {

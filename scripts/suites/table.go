@@ -48,7 +48,7 @@ var suites = []*suite{
 		tests: []pattern{
 			"tests/kill:TestKilledNodeKeepsItsPromises", "tests/kill:TestSearchFindsEverySecretWhereverItStands",
 			"tests/released:Test*ReleasedData*", "tests/released:TestReleasedInterfaceIsStillThere", "tests/released:TestWhatTheNewestReleaseLacksIsGated",
-			"tests/cluster:TestNoRequestFailsWhenNodesAreStopped", "tests:TestEveryCommandInTheREADMEWorks",
+			"tests/cluster:TestNoRequestFailsWhenNodesAreStopped", "tests/manual:TestEveryCommandInTheREADMEWorks",
 		},
 	},
 	{name: "lint", about: "gofmt and golangci-lint", command: "make --no-print-directory format golangci"},
@@ -66,7 +66,8 @@ var suites = []*suite{
 	{
 		name: "system", about: "real nodes with outside servers, databases and faults, and the manual's commands", flags: []string{"-p=3", "-parallel=4"},
 		tests: []pattern{
-			"tests", "tests/cluster", "tests/chaos", "tests/kill", "tests/authserver",
+			"tests/cluster", "tests/chaos", "tests/grants", "tests/manual", "tests/proxy", "tests/operations", "tests/kill",
+			"tests/mcp", "tests/credentials", "tests/pages", "tests/authserver",
 			"bench:TestOnlyALockSavesTheGrant", "bench:TestKilledProcessesStartAgain", "bench:TestOthersAnswerForAProcessThatStaysAway",
 			"internal/accountfile/database:TestPostgres", "internal/accountfile/database:TestMariaDB",
 			"internal/cli:TestImportFromPostgres", "internal/cli:TestMariaDB*", "internal/cli:TestNoGrantIsLostWhileAccountsChangeSides", "internal/cli:TestShellsComplete",
@@ -75,8 +76,8 @@ var suites = []*suite{
 	{
 		name: "browser", about: "the dashboard and the pages for customers, in Chromium", flags: fourAtATime,
 		tests: []pattern{
-			"tests:Test*InABrowser", "tests:TestComponentInFrameworks", "tests:TestFormsWithAPasswordManager", "tests:TestPeopleSignInAtARealIssuer",
-			"tests:TestAgentsAskToConnect", "tests/cluster:Test*InABrowser*",
+			"tests/pages:Test*InABrowser", "tests/pages:TestComponentInFrameworks", "tests/pages:TestFormsWithAPasswordManager",
+			"tests/pages:TestPeopleSignInAtARealIssuer", "tests/cluster:Test*InABrowser*", "tests/mcp:TestAgentsAskToConnect",
 		},
 	},
 	{name: "clients", about: "the three clients, with their linters and type checkers", flags: fourAtATime, tests: []pattern{"tests/sdk"}},

@@ -1,5 +1,5 @@
 // Connects, renames and disconnects accounts with <grantd-connections> on pages with and without
-// frameworks, and prints what it saw as JSON; tests/connections_browser_test.go says what it
+// frameworks, and prints what it saw as JSON; tests/pages/connections_browser_test.go says what it
 // should have seen. Standard input has the JSON object of which the names are taken below.
 import { spawnSync } from 'node:child_process'
 import { createServer } from 'node:http'

@@ -1,5 +1,5 @@
 // Goes through connect links as people do, in a real browser, and prints what it
-// saw as JSON; tests/connect_browser_test.go says what it should have seen.
+// saw as JSON; tests/pages/connect_browser_test.go says what it should have seen.
 // Standard input has the JSON object of which the names are taken below.
 import { text } from 'node:stream/consumers'
 import { join } from 'node:path'

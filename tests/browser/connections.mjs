@@ -1,5 +1,5 @@
 // Uses <grantd-connections> on a product's page as customers do, and prints what it saw as
-// JSON; tests/connections_browser_test.go says what it should have seen. Standard input has
+// JSON; tests/pages/connections_browser_test.go says what it should have seen. Standard input has
 // the JSON object of which the names are taken below.
 import { text } from 'node:stream/consumers'
 import { join } from 'node:path'

@@ -1,5 +1,5 @@
 // Uses the dashboard as operators do, in a real browser, and prints what it saw as JSON;
-// tests/browser_test.go says what it should have seen. Standard input has the JSON object
+// tests/pages/browser_test.go says what it should have seen. Standard input has the JSON object
 // of which the names are taken below.
 import { text } from 'node:stream/consumers'
 import { join } from 'node:path'

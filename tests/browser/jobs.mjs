@@ -1,5 +1,5 @@
 // Does an operator's jobs at a new node, counts the clicks, and prints what it saw as JSON;
-// tests/jobs_browser_test.go says what it should have seen. Standard input has the JSON object
+// tests/pages/jobs_browser_test.go says what it should have seen. Standard input has the JSON object
 // of which the names are taken below.
 import { text } from 'node:stream/consumers'
 import { setTimeout as pause } from 'node:timers/promises'

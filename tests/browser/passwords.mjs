@@ -1,5 +1,5 @@
 // Opens connect links and the dashboard in a browser whose password manager has a login for their origin, and
-// prints what it saw as JSON; tests/passwords_browser_test.go says what it should have seen.
+// prints what it saw as JSON; tests/pages/passwords_browser_test.go says what it should have seen.
 // Standard input has the JSON object of which the names are taken below.
 import { text } from 'node:stream/consumers'
 import { launchWithProfile } from './launch.mjs'

@@ -1,5 +1,5 @@
 // Signs in to the dashboard at a real identity provider, and does an auditor's jobs. It prints what it saw
-// as JSON; tests/signin_test.go says what it should have seen.
+// as JSON; tests/pages/signin_test.go says what it should have seen.
 import { text } from 'node:stream/consumers'
 import { join } from 'node:path'
 import axe from 'axe-core'

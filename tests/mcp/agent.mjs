@@ -1,4 +1,4 @@
-// An agent whose steps ../mcp_agents_test.go decides. It uses the MCP clients of others as they are.
+// An agent whose steps mcp_agents_test.go decides. It uses the MCP clients of others as they are.
 //
 // Each line of standard input is a step in JSON, and is answered with one line:
 //

@@ -18,7 +18,7 @@ var link = regexp.MustCompile(`\]\(([^)\s:]+)\)(?:: ` + "`([A-Za-z]+)`" + `)?`)
 // TestLinksInTheDocumentsLeadSomewhere also checks names that follow a link to a Go file,
 // as in docs/architecture.md.
 func TestLinksInTheDocumentsLeadSomewhere(t *testing.T) {
-	names := []string{"README.md", "CONTRIBUTING.md"}
+	names := []string{"README.md", "CONTRIBUTING.md", "tests/README.md"}
 	for _, pattern := range []string{"docs/*.md", "docs/*/*.md", "*/DESIGN.md", "*/*/DESIGN.md", "*/*/*/DESIGN.md"} {
 		files, err := fs.Glob(os.DirFS("../.."), pattern)
 		if err != nil {

@@ -1,0 +1,215 @@
+package pages
+
+import (
+	"encoding/json"
+	"fmt"
+	"html/template"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/grantd/grantd/tests/browser"
+	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/wire"
+)
+
+// productPage is a page of a product, on another origin than the node. A policy allows it only
+// what docs/connect/component.md names.
+var productPage = template.Must(template.New("").Parse(`<!doctype html>
+<html lang="en"><meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark"><title>Product</title>
+<script type="module" src="{{.Node}}/connections.js"></script>
+<style nonce="product">body { background: #fff; color: #111 } @media (prefers-color-scheme: dark) { body { background: #111; color: #eee } }</style>
+<script nonce="product">changes = []; addEventListener('grantd-change', (e) => changes.push(e.detail.account + ' ' + e.detail.state))</script>
+<main><h1>Settings</h1><grantd-connections session="{{.Key}}"></grantd-connections></main></html>`))
+
+// product is a product that shows its customer their connections.
+type product struct {
+	url     string
+	session atomic.Pointer[wire.Session]
+}
+
+func startProduct(t *testing.T, node string) *product {
+	t.Helper()
+	p := &product{}
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path != "/" { // the browser requests an icon
+			w.WriteHeader(http.StatusNoContent)
+			return
+		}
+		w.Header().Set("Content-Type", "text/html; charset=utf-8")
+		w.Header().Set("Content-Security-Policy", fmt.Sprintf("default-src 'none'; style-src 'nonce-product'; script-src %[1]s 'nonce-product'; connect-src %[1]s", node))
+		_ = productPage.Execute(w, map[string]string{"Node": node, "Key": p.session.Load().Key.Reveal()})
+	}))
+	t.Cleanup(server.Close)
+	p.url = server.URL
+	return p
+}
+
+// connectionsSeen is what browser/connections.mjs prints.
+type connectionsSeen struct {
+	Complaints, Faults, Changes []string
+	Texts                       map[string]string
+	End, Returned, Refused      string
+	Windows, Overflow           int
+}
+
+// useProduct lets the person authorise on the page of the product: acme/ada, whose grant has
+// ended, in a popup, and another account in the same window.
+func useProduct(a rig.SignedAccount, p *product) {
+	a.T.Helper()
+	a.Must(http.MethodPost, "/v1/accounts", wire.NewAccount{Tenant: "acme", ID: "bea", Integration: "signed", Credentials: wire.Credentials{
+		Type: wire.TypeOAuth2, RefreshToken: "of-a-grant-that-has-ended",
+	}}, nil)
+	if err := a.Call(a.T.Context(), http.MethodPost, "/v1/accounts/acme/bea/refresh", nil, nil); err == nil {
+		a.T.Fatal("a grant that does not exist was refreshed")
+	}
+	var s wire.Session
+	a.Must(http.MethodPost, "/v1/sessions", wire.NewSession{Tenant: "acme", Origins: []string{p.url}}, &s)
+	p.session.Store(&s)
+	var seen connectionsSeen
+	chromium := browser.FindComplete(a.T, "../browser")
+	chromium.Run(a.T, "connections.mjs", map[string]any{"executable": chromium.Executable, "product": p.url + "/", "pictures": a.T.ArtifactDir(), "logins": map[string]string{"ada": "user-1", "bea": "user-2"}}, &seen)
+	for page, want := range map[string]string{
+		"ended": "Needs your permission again", "open": "Continue in the new window.", "closed": "Not connected yet.", "again": "127.0.0.1: Connected", "phone": "Needs your permission again",
+	} {
+		if !strings.Contains(seen.Texts[page], want) {
+			a.T.Errorf("%s: the page reads %q, want %q in it", page, seen.Texts[page], want)
+		}
+	}
+	if !strings.Contains(seen.End, "is connected") || seen.Returned != p.url+"/?status=open&tab=2&account=acme%2Fbea#/settings" || seen.Windows != 1 || strings.Join(seen.Changes, ",") != "ada active" {
+		a.T.Errorf("the popup ends with %q, the phone at %s; %d windows after a blocked popup; changes %q", seen.End, seen.Returned, seen.Windows, seen.Changes)
+	}
+	if seen.Refused != p.url+"/?account=acme%2Fbea&status=denied#/settings" {
+		a.T.Errorf("after a refusal, the phone is at %s", seen.Refused)
+	}
+	if len(seen.Complaints)+len(seen.Faults)+seen.Overflow > 0 {
+		a.T.Errorf("complaints %q, faults %q, %d pixels too wide", seen.Complaints, seen.Faults, seen.Overflow)
+	}
+	a.Is(wire.StateActive)
+}
+
+// componentSeen is what browser/components.mjs prints.
+type componentSeen struct {
+	Complaints, Faults, Logos []string
+	Changes                   map[string]int
+	Focus, BadDay             map[string]string
+	Ending                    string // the row of an account whose key ends soon
+	Overflow                  int
+	Design                    map[string]string // see browser/componentdesign.mjs
+}
+
+// TestComponentInFrameworks lets a customer connect accounts on pages with and without frameworks,
+// replace a key that ends soon, rename an account and disconnect it. Then requests fail.
+func TestComponentInFrameworks(t *testing.T) {
+	t.Parallel()
+	chromium := browser.Find(t, "../browser")
+	g := rig.StartGrantd(t)
+	provider := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/logo.svg" {
+			w.Header().Set("Content-Type", "image/svg+xml")
+			_, _ = w.Write([]byte(`<svg xmlns="http://www.w3.org/2000/svg" width="80" height="40"/>`))
+			return
+		}
+		answer := map[string]any{"team": "Ops"}
+		switch r.Header.Get("Authorization") {
+		case "Bearer good-key":
+		case "Bearer ending-key":
+			answer["ends"] = time.Now().Add(72 * time.Hour)
+		default:
+			w.WriteHeader(http.StatusUnauthorized)
+		}
+		_ = json.NewEncoder(w).Encode(answer)
+	}))
+	t.Cleanup(provider.Close)
+	for id, own := range map[string]map[string]any{"monitors": {"name": "Monitors", "logo_url": provider.URL + "/logo.svg"}, "status": {"name": "Status Pages", "credential_expires_field": "ends"}} {
+		settings := map[string]json.RawMessage{}
+		maps.Copy(own, map[string]any{
+			"connect_by": "values", "api_base_url": provider.URL, "facts_request": map[string]any{"url": provider.URL + "/me", "fields": map[string]string{"name": "team"}},
+			"inputs": []wire.Input{{Name: "api_key", Title: "API key", Secret: true}},
+		})
+		for name, v := range own {
+			settings[name], _ = json.Marshal(v)
+		}
+		g.Must(http.MethodPut, "/v1/integrations/"+id, wire.NewIntegration{Provider: wire.ProviderCustom, Settings: settings}, nil)
+	}
+	var s wire.Session
+	g.Must(http.MethodPost, "/v1/sessions", wire.NewSession{Tenant: "acme", Allow: []string{wire.AllowConnect, wire.AllowRename, wire.AllowDisconnect}}, &s)
+	var seen componentSeen
+	pictures := t.ArtifactDir()
+	chromium.Run(t, "components.mjs", map[string]any{"executable": chromium.Executable, "node": g.URL, "key": s.Key.Reveal(), "pictures": pictures}, &seen)
+	if manual := os.Getenv("GRANTD_PICTURES"); manual != "" { // make pictures
+		picture, err := os.ReadFile(filepath.Join(pictures, "component-many.png"))
+		if err == nil {
+			err = os.WriteFile(filepath.Join(manual, "component.png"), picture, 0o644)
+		}
+		if err != nil {
+			t.Error(err)
+		}
+	}
+	if len(seen.Complaints)+len(seen.Faults)+seen.Overflow > 0 {
+		t.Errorf("complaints %q, faults %q, %d pixels too wide", seen.Complaints, seen.Faults, seen.Overflow)
+	}
+	if want := map[string]int{"plain": 1, "react18": 1, "react19": 1, "vue": 1}; !maps.Equal(seen.Changes, want) {
+		t.Errorf("the pages were told of changes %v, want %v", seen.Changes, want)
+	}
+	if logos := strings.Join(seen.Logos, " "); logos != "80 80 80 SP 80 SP" {
+		t.Errorf("the logos are %s", logos)
+	}
+	if !strings.Contains(seen.Ending, "Expires on ") || !strings.Contains(seen.Ending, "Reconnect") {
+		t.Errorf("a key that ends soon is shown as %q", seen.Ending)
+	}
+	for when, want := range map[string]string{
+		"Rename": "Rename: Monitors, Ops", "renamed": "More actions: Monitors, W", "Disconnect": "Cancel", "cancelled": "More actions: Monitors, W", "disconnected": "Your connections",
+	} {
+		if got := seen.Focus[when]; !strings.HasPrefix(got, want) {
+			t.Errorf("%s: the focus is on %q, want %q", when, got, want)
+		}
+	}
+	for when, want := range map[string]string{
+		"cause":         `grantd-connections: server "http://127.0.0.1/": This session has ended.`,
+		"blanks":        `1`,
+		"shared":        `Wiki|Shared with your organisation|An administrator must reconnect it|CRM|Connected||Disconnect|Team|Shared with your organisation|Connected`,
+		"refusals":      `2`,
+		"removed":       `0`,
+		"other session": `0 This does not work at the moment.`,
+		"first session": `1`,
+		"no session":    `0`,
+		"renewed":       `1 Disconnect: CRM: This does not work at the moment.`,
+		"gone":          `0`,
+		"down":          `1 Continue in the new window.`,
+		"first window":  `2 CRM: Connected`,
+		"changes":       `new1`,
+		"initials":      `𠮷W`,
+	} {
+		if got := seen.BadDay[when]; got != want {
+			t.Errorf("%s: got %q, want %q", when, got, want)
+		}
+	}
+	for what, want := range map[string]string{
+		"headings":      "Needs your attention|Your connections|Add a connection",
+		"needs":         "Needs your permission again|Expired on 14 Mar 2021|Needs your current credentials",
+		"buttons":       "Reconnect: HubSpot, Acme Corp (EU), hubspot-3|More actions: HubSpot, Acme Corp (EU), hubspot-3",
+		"search":        "Xero|Xero",
+		"accents":       "Slack",
+		"no match":      "Nothing matches your search.",
+		"menu":          "inside the window, then closed",
+		"alert":         "3 rows, 0 headings, 0 search fields",
+		"calm alert":    "0 pixels",
+		"few":           "0 search fields",
+		"only a colour": "rgb(255, 204, 0), text rgb(17, 17, 17)",
+		"part":          "uppercase",
+		"markup":        "<img src=x onerror=alert(1)>|شركة النور",
+		"language":      "Handlungsbedarf, asks for de",
+		"faults":        "",
+	} {
+		if got, ok := seen.Design[what]; !ok || got != want {
+			t.Errorf("%s: got %q, want %q", what, got, want)
+		}
+	}
+}

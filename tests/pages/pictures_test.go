@@ -1,0 +1,57 @@
+package pages
+
+import (
+	"fmt"
+	"net/http"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/grantd/grantd/tests/browser"
+	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/wire"
+)
+
+// TestPicturesOfTheManual fills a node as a product would, and takes pictures of its dashboard.
+// make pictures names the folder for them in GRANTD_PICTURES. If GRANTD_ALL_PICTURES names a second folder, that
+// gets pictures of every page, in light and dark at 360 and 1440 pixels, and axe-core examines each of them.
+func TestPicturesOfTheManual(t *testing.T) {
+	t.Parallel()
+	folder := os.Getenv("GRANTD_PICTURES")
+	if folder == "" {
+		t.Skip("make pictures runs this")
+	}
+	chromium := browser.Find(t, "../browser")
+	g := rig.StartGrantd(t)
+	// The node's first look at all accounts, ten seconds after its start, tells it how many usually need reauth.
+	// Only a later rise is a finding.
+	firstLook := time.After(12 * time.Second)
+	f := newFleet(t, g.URL, wire.Secret(g.Key), 3000)
+	<-firstLook
+	f.haveABadDay()
+	g.Eventually(func() error {
+		var st wire.Status
+		if err := g.Call(t.Context(), http.MethodGet, "/v1/status", nil, &st); err != nil || len(st.Findings) >= 3 {
+			return err
+		}
+		return fmt.Errorf("the findings are %+v", st.Findings)
+	})
+
+	var seen struct {
+		Texts map[string]string
+		Flaws []string
+	}
+	pages := map[string]string{"dashboard.png": "/ui/", "account.png": dashboardPages["account"], "tenant.png": dashboardPages["tenant"]}
+	chromium.Run(t, "pictures.mjs", map[string]any{
+		"url": g.URL, "executable": chromium.Executable, "key": g.Key, "pages": pages, "folder": folder, "all": dashboardPages, "folderOfAll": os.Getenv("GRANTD_ALL_PICTURES"),
+	}, &seen)
+	for _, flaw := range seen.Flaws {
+		t.Error(flaw)
+	}
+	for file := range pages {
+		if !strings.Contains(seen.Texts[file], companyName(0)) {
+			t.Errorf("%s does not show the customer whose grant was revoked:\n%s", file, seen.Texts[file])
+		}
+	}
+}

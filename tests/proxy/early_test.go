@@ -1,0 +1,94 @@
+package proxy
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/http/httptrace"
+	"net/textproto"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/wire"
+)
+
+// Many clients send all of a request before they read the answer. An answer that comes earlier
+// must not get lost with the connection (RFC 9112 section 9.6).
+func TestEarlyAnswersArrive(t *testing.T) {
+	t.Parallel()
+	p := rig.StartProxied(t, func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/v1/begun" {
+			_, _ = io.ReadFull(r.Body, make([]byte, 100_000))
+		}
+		w.WriteHeader(http.StatusRequestEntityTooLarge)
+	})
+	p.Account("crm", nil, wire.Credentials{})
+	var all sync.WaitGroup
+	for path, want := range map[string]int{"/v1/proxy/acme/crm/x": 413, "/v1/proxy/acme/crm/begun": 413, "/v1/proxy/acme/nobody/x": 404, "/v1/accounts": 413} {
+		for _, expect := range []string{"", "Expect: 100-continue\r\n"} {
+			for range 5 {
+				all.Go(func() {
+					head := fmt.Sprintf("POST %s HTTP/1.1\r\nHost: grantd\r\nAuthorization: Bearer %s\r\nContent-Type: application/json\r\nContent-Length: %d\r\n%s\r\n", path, p.Key, 6<<20, expect)
+					if res, err := sendWhole(strings.TrimPrefix(p.URL, "http://"), head, 6<<20); err != nil || res.StatusCode != want || len(res.Header["X-Request-Id"]) != 1 {
+						t.Errorf("%s %s: %v, %v", path, expect, res, err)
+					}
+				})
+			}
+		}
+	}
+	all.Wait()
+}
+
+// sendWhole sends a head and a body, and then reads the answer, without the interim ones.
+func sendWhole(addr, head string, body int) (*http.Response, error) {
+	conn, err := net.Dial("tcp", addr)
+	if err != nil {
+		return nil, err
+	}
+	defer conn.Close()
+	if _, err := io.WriteString(conn, head); err != nil {
+		return nil, err
+	}
+	if _, err := io.CopyN(conn, endless{}, int64(body)); err != nil {
+		return nil, err
+	}
+	for in := bufio.NewReader(conn); ; {
+		if res, err := http.ReadResponse(in, nil); err != nil || res.StatusCode >= 200 {
+			return res, err
+		}
+	}
+}
+
+// An API can send several answers to a request, such as 103 Early Hints.
+func TestInterimAnswersChangeNothing(t *testing.T) {
+	t.Parallel()
+	var p *rig.Proxied
+	p = rig.StartProxied(t, func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Link", fmt.Sprintf("<%s/v1/style>; rel=preload", p.API.URL))
+		w.Header().Set("X-Echo", r.Header.Get("Authorization"))
+		w.WriteHeader(http.StatusEarlyHints)
+		if r.URL.Path == "/v1/gone" {
+			panic(http.ErrAbortHandler)
+		}
+	})
+	p.Account("crm", nil, wire.Credentials{})
+	for path, want := range map[string]int{"/x": http.StatusOK, "/gone": http.StatusBadGateway} {
+		var hints textproto.MIMEHeader
+		req := p.Request("GET", "crm", path, nil)
+		req = req.WithContext(httptrace.WithClientTrace(req.Context(), &httptrace.ClientTrace{Got1xxResponse: func(_ int, h textproto.MIMEHeader) error {
+			hints = h
+			return nil
+		}}))
+		res, _ := p.Ask(req)
+		if link := "<" + p.URL + "/v1/proxy/acme/crm/style>; rel=preload"; hints.Get("Link") != link || hints.Get("X-Echo") != "Bearer [redacted]" {
+			t.Errorf("%s: the hints are %v", path, hints)
+		}
+		if res.StatusCode != want || len(res.Header["X-Request-Id"]) != 1 {
+			t.Errorf("%s: %d %v", path, res.StatusCode, res.Header)
+		}
+	}
+}
