@@ -81,7 +81,7 @@ soak: sim chaos ## run for hours what is long by nature: many random lives, many
 	CLUSTER_LONG=1 $(GO) test -v -count 1 -timeout 1h -run 'TestEveryRecordSurvivesMixedVersions$$|TestNodesAreUpgradedOneByOne$$|TestRawValuesAreMendedByAnImport$$|TestAccountsAreFoundByFactsAcrossVersions$$' ./tests/cluster
 	dir=$$(mktemp -d) && echo "pictures of all pages: $$dir" && GRANTD_PICTURES=$$dir GRANTD_ALL_PICTURES=$$dir $(GO) test -count 1 -timeout 1h -run 'TestPicturesOfTheManual$$' ./tests/pages
 	KUBERNETES_LONG=1 $(GO) test -v -count 1 -timeout 1h ./tests/kubernetes
-	$(GO) test -count 1 -timeout 2h -run TestTablesOfFrameworks ./internal/accountfile -tables.seeds 500
+	$(GO) test -count 1 -timeout 2h -run TestTablesOfFrameworks ./internal/moving/accountfile -tables.seeds 500
 	$(GO) test -count 1 -timeout 2h -run TestDamageAnywhere ./storage -damage.places 100 -damage.seed 0
 	$(GO) test -count 1 -run TestCrashInAnyStepOfAReplacement ./cluster/consensus -replacement.seed $(FIRST)
 	$(GO) test -count 1 -run TestEntriesReadForEachAccount ./actors -backlog.entries 1000000

@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/actors"
-	"github.com/grantd/grantd/internal/adoption"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/moving/adoption"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -13,10 +13,10 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/internal/accountfile"
-	"github.com/grantd/grantd/internal/accountfile/database"
-	"github.com/grantd/grantd/internal/adoption"
 	"github.com/grantd/grantd/internal/input/clean"
+	"github.com/grantd/grantd/internal/moving/accountfile"
+	"github.com/grantd/grantd/internal/moving/accountfile/database"
+	"github.com/grantd/grantd/internal/moving/adoption"
 	"github.com/grantd/grantd/wire"
 )
 

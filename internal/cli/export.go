@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/internal/agekey"
 	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/input/textfile"
+	"github.com/grantd/grantd/internal/moving/agekey"
 	"github.com/grantd/grantd/wire"
 )
 

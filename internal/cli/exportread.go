@@ -10,7 +10,7 @@ import (
 	"filippo.io/age"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/internal/agekey"
+	"github.com/grantd/grantd/internal/moving/agekey"
 	"github.com/grantd/grantd/wire"
 )
 

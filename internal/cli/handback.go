@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/internal/adoption"
 	"github.com/grantd/grantd/internal/input/clean"
+	"github.com/grantd/grantd/internal/moving/adoption"
 	"github.com/grantd/grantd/wire"
 )
 

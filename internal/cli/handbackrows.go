@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/internal/accountfile"
-	"github.com/grantd/grantd/internal/accountfile/database"
+	"github.com/grantd/grantd/internal/moving/accountfile"
+	"github.com/grantd/grantd/internal/moving/accountfile/database"
 	"github.com/grantd/grantd/wire"
 )
 

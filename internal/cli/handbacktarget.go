@@ -12,11 +12,11 @@ import (
 	"filippo.io/age"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/internal/accountfile"
-	"github.com/grantd/grantd/internal/accountfile/database"
-	"github.com/grantd/grantd/internal/adoption"
-	"github.com/grantd/grantd/internal/agekey"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/moving/accountfile"
+	"github.com/grantd/grantd/internal/moving/accountfile/database"
+	"github.com/grantd/grantd/internal/moving/adoption"
+	"github.com/grantd/grantd/internal/moving/agekey"
 	"github.com/grantd/grantd/wire"
 )
 

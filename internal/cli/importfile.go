@@ -13,9 +13,9 @@ import (
 	"filippo.io/age"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/internal/accountfile"
 	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/input/textfile"
+	"github.com/grantd/grantd/internal/moving/accountfile"
 )
 
 // fileFlags are the flags of import that go with --file.

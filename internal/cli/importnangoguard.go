@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/internal/accountfile"
-	"github.com/grantd/grantd/internal/accountfile/nango"
+	"github.com/grantd/grantd/internal/moving/accountfile"
+	"github.com/grantd/grantd/internal/moving/accountfile/nango"
 	"github.com/grantd/grantd/wire"
 )
 

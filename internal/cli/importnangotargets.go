@@ -9,8 +9,8 @@ import (
 	"slices"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/internal/accountfile/nango"
 	"github.com/grantd/grantd/internal/input/clean"
+	"github.com/grantd/grantd/internal/moving/accountfile/nango"
 	"github.com/grantd/grantd/wire"
 )
 

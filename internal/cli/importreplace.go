@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/internal/adoption"
+	"github.com/grantd/grantd/internal/moving/adoption"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/internal/accountfile"
+	"github.com/grantd/grantd/internal/moving/accountfile"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/internal/accountfile"
+	"github.com/grantd/grantd/internal/moving/accountfile"
 	"github.com/grantd/grantd/wire"
 )
 

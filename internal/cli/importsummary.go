@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/grantd/grantd/internal/accountfile"
+	"github.com/grantd/grantd/internal/moving/accountfile"
 )
 
 // printSummary says how the rows of a source were understood, before anything is done with them.

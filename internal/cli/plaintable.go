@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/grantd/grantd/internal/accountfile"
+	"github.com/grantd/grantd/internal/moving/accountfile"
 	"github.com/grantd/grantd/wire"
 )
 

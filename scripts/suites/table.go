@@ -58,7 +58,7 @@ var suites = []*suite{
 		flags: append([]string{"-race", "-short"}, oneProcessor...),
 		tests: []pattern{
 			"internal/node", "actors/...", "tests/sim", "cluster/...", "storage/...", "envelope/...", "wire/...", "client/...", "bench/...",
-			"internal/accountfile/nango", "internal/audit", "internal/backup/...", "internal/cli/...", "internal/connect", "internal/events/...",
+			"internal/moving/accountfile/nango", "internal/audit", "internal/backup/...", "internal/cli/...", "internal/connect", "internal/events/...",
 			"internal/integrationcheck", "internal/mcpgateway", "internal/model/listing", "internal/monitoring/...", "internal/oauth/...",
 			"internal/outgoing", "internal/proxy", "internal/registry/...", "internal/web/...",
 		},
@@ -69,7 +69,7 @@ var suites = []*suite{
 			"tests/cluster", "tests/chaos", "tests/grants", "tests/manual", "tests/proxy", "tests/operations", "tests/kill",
 			"tests/mcp", "tests/credentials", "tests/pages", "tests/authserver",
 			"bench:TestOnlyALockSavesTheGrant", "bench:TestKilledProcessesStartAgain", "bench:TestOthersAnswerForAProcessThatStaysAway",
-			"internal/accountfile/database:TestPostgres", "internal/accountfile/database:TestMariaDB",
+			"internal/moving/accountfile/database:TestPostgres", "internal/moving/accountfile/database:TestMariaDB",
 			"internal/cli:TestImportFromPostgres", "internal/cli:TestMariaDB*", "internal/cli:TestNoGrantIsLostWhileAccountsChangeSides", "internal/cli:TestShellsComplete",
 		},
 	},

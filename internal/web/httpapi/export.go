@@ -12,9 +12,9 @@ import (
 
 	"filippo.io/age"
 
-	"github.com/grantd/grantd/internal/agekey"
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/moving/agekey"
 	"github.com/grantd/grantd/internal/registry"
 	"github.com/grantd/grantd/wire"
 )

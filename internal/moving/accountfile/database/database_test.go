@@ -12,8 +12,8 @@ import (
 
 	"go.uber.org/goleak"
 
-	"github.com/grantd/grantd/internal/accountfile"
-	"github.com/grantd/grantd/internal/accountfile/database"
+	"github.com/grantd/grantd/internal/moving/accountfile"
+	"github.com/grantd/grantd/internal/moving/accountfile/database"
 	servers "github.com/grantd/grantd/tests/database"
 	"github.com/grantd/grantd/wire"
 )

@@ -12,7 +12,7 @@ import (
 	"filippo.io/age"
 	"filippo.io/age/armor"
 
-	"github.com/grantd/grantd/internal/agekey"
+	"github.com/grantd/grantd/internal/moving/agekey"
 	"github.com/grantd/grantd/wire"
 )
 

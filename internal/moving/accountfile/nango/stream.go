@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/grantd/grantd/internal/accountfile"
+	"github.com/grantd/grantd/internal/moving/accountfile"
 )
 
 // Stream has the accounts of connections. It implements [accountfile.Stream].

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/internal/accountfile/database"
+	"github.com/grantd/grantd/internal/moving/accountfile/database"
 )
 
 // workers is a table in which a product notes who refreshes an account.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/grantd/grantd/internal/accountfile"
+	"github.com/grantd/grantd/internal/moving/accountfile"
 )
 
 // connectTimeout is how long it may take to connect and to authenticate.
