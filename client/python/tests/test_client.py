@@ -16,7 +16,7 @@ from grantd import (
     WebhookError,
     verify_webhook,
 )
-from grantd._codec import seconds
+from grantd._duration import seconds
 from grantd.testing import DevNode
 
 

@@ -12,7 +12,7 @@ Start with Grantd or AsyncGrantd. The module `grantd.models` has the types of th
 from ._account import Account
 from ._async import AsyncAccount, AsyncFeed, AsyncGrantd
 from ._client import Grantd, McpServer
-from ._codec import Duration
+from ._duration import Duration
 from ._errors import GrantdError, NeedsReauthError, WebhookError
 from ._events import Change, Feed, StreamEvent
 from ._narrowing import is_event

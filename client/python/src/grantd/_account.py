@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING, Any, Literal
 from urllib.parse import quote
 
 from . import _credential
-from ._codec import Duration, decode, encode_arguments, optional_seconds
+from ._codec import decode, encode_arguments
+from ._duration import Duration, optional_seconds
 from ._nodes import Nodes
 from ._proxy import Route
 from ._tokens import TokenCache

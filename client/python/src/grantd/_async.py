@@ -13,7 +13,7 @@ from . import _credential
 from ._account import Account
 from ._background import Pending, Workers
 from ._client import Grantd
-from ._codec import Duration, optional_seconds
+from ._duration import Duration, optional_seconds
 from ._events import Change, Feed, StreamEvent
 from ._secret import Secret
 from .models import AccountFilter, AccountInfo, EventFilter, Token

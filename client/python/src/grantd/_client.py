@@ -11,7 +11,8 @@ from weakref import WeakSet, WeakValueDictionary
 
 from ._account import Account, account_path
 from ._background import Workers, lock
-from ._codec import Duration, decode, encode_arguments, encode_query, seconds
+from ._codec import decode, encode_arguments, encode_query
+from ._duration import Duration, seconds
 from ._environment import Target, join, named, substitutes
 from ._events import Change, Feed, StreamEvent, list_accounts
 from ._nodes import MAX_CONNECTIONS, Nodes

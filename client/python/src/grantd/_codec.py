@@ -5,55 +5,22 @@ from __future__ import annotations
 import dataclasses
 import functools
 import json
-import math
 import re
 from collections.abc import Mapping
-from datetime import datetime, timedelta
+from datetime import datetime
 from email.message import Message
 from types import UnionType
-from typing import Any, TypeAlias, TypeVar, get_args, get_origin, get_type_hints
+from typing import Any, TypeVar, get_args, get_origin, get_type_hints
 from urllib.parse import urlencode
 
+from ._duration import encode_duration
 from ._errors import GrantdError, NeedsReauthError
 from ._secret import Secret
 from .models import Link
 
 T = TypeVar("T")
 
-Duration: TypeAlias = float | timedelta | str
-"""A number of seconds, a timedelta, or a text such as "90s", "15m" or "1h30m"."""
-
 _DAY = 24 * 60 * 60
-_UNITS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600}
-_TERM = r"(\d+(?:\.\d+)?)(ms|s|m|h)"
-
-
-def seconds(duration: Duration) -> float:
-    """Return a duration in seconds."""
-    if isinstance(duration, str):
-        number = _parse_duration(duration)
-    else:
-        number = duration.total_seconds() if isinstance(duration, timedelta) else duration
-    if not 0 <= number < math.inf:
-        raise ValueError(f"a duration must be finite and not negative, unlike {duration!r}")
-    return number
-
-
-def optional_seconds(duration: Duration | None) -> float | None:
-    """Return a duration in seconds, if there is one."""
-    return None if duration is None else seconds(duration)
-
-
-@functools.lru_cache
-def _parse_duration(duration: str) -> float:
-    if not re.fullmatch(f"(?:{_TERM})+", duration):
-        raise ValueError(f'{duration!r} is not a duration such as "90s", "15m" or "1h30m"')
-    return sum(float(number) * _UNITS[unit] for number, unit in re.findall(_TERM, duration))
-
-
-def encode_duration(duration: Duration) -> str:
-    """Return a duration as the API takes it."""
-    return f"{seconds(duration):.3f}s"
 
 
 def encode_arguments(arguments: Mapping[str, object]) -> dict[str, object]:

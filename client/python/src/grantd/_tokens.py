@@ -12,7 +12,8 @@ from typing import TypeVar
 
 from . import _clock
 from ._background import Pending, Workers, lock
-from ._codec import decode, encode_duration
+from ._codec import decode
+from ._duration import encode_duration
 from ._errors import GrantdError
 from ._nodes import Nodes
 from .models import Token

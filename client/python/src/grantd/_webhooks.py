@@ -11,7 +11,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
-from ._codec import Duration, decode, seconds
+from ._codec import decode
+from ._duration import Duration, seconds
 from ._errors import GrantdError, WebhookError
 from ._secret import Secret, reveal
 from .models import WebhookMessage

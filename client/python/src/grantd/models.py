@@ -12,7 +12,7 @@ from ._secret import Secret
 if TYPE_CHECKING:
     from typing_extensions import Required
 
-    from ._codec import Duration
+    from ._duration import Duration
 
 
 @dataclass(frozen=True, kw_only=True)
