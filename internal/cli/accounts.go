@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/input/clean"
@@ -179,4 +180,23 @@ func accountsHistory() command {
 			},
 		}
 	})
+}
+
+// beside returns the remark that is shown beside an account's state, if there is one.
+func beside(a wire.Account) string {
+	switch {
+	case !a.AdoptedAt.IsZero(), a.Handover.Is(wire.HandoverAdopting):
+		return "being adopted"
+	case a.Handover.Undelivered():
+		return "being handed back"
+	case a.Observed:
+		return "observed"
+	case a.CredentialExpiresAt.IsZero() && a.Resting && a.Wait == nil:
+		return "resting"
+	case a.CredentialExpiresAt.IsZero():
+		return ""
+	case a.CredentialExpiresAt.Before(time.Now()):
+		return "expired"
+	}
+	return "ends soon"
 }

@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"iter"
@@ -15,8 +14,10 @@ import (
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/moving/accountfile"
-	"github.com/grantd/grantd/internal/moving/accountfile/database"
 	"github.com/grantd/grantd/internal/moving/adoption"
+	"github.com/grantd/grantd/internal/moving/handover"
+	"github.com/grantd/grantd/internal/moving/importing"
+	"github.com/grantd/grantd/internal/moving/othersystem"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -135,7 +136,7 @@ func (o *adoptFlags) warnOfOldTokens(ctx context.Context, in *input, c *client.C
 	if o.tell || o.hasNewest() {
 		return nil
 	}
-	rotating, err := rotatingIntegrations(ctx, c, slices.DeleteFunc(slices.Clone(accounts), func(a wire.Account) bool { return a.Handover.Undelivered() }))
+	rotating, err := importing.RotatingIntegrations(ctx, c, slices.DeleteFunc(slices.Clone(accounts), func(a wire.Account) bool { return a.Handover.Undelivered() }))
 	if len(rotating) > 0 {
 		fmt.Fprintf(in.Stderr, "Without --query or --file, grantd uses the tokens of the last import. The provider of %s replaces refresh tokens: accounts that the other system has refreshed since then lose their grants.\n", words(rotating))
 	}
@@ -150,27 +151,9 @@ func sharedIntegration(accounts []wire.Account) string {
 	return accounts[0].Integration
 }
 
-// rotatingIntegrations returns the integrations of the accounts whose providers may replace refresh tokens.
-func rotatingIntegrations(ctx context.Context, c *client.Client, accounts []wire.Account) (rotating []string, err error) {
-	names := map[string]bool{}
-	for _, a := range accounts {
-		names[a.Integration] = true
-	}
-	for _, name := range slices.Sorted(maps.Keys(names)) {
-		provider, err := rotatingProvider(ctx, c, name)
-		if err != nil {
-			return nil, err
-		}
-		if provider != "" {
-			rotating = append(rotating, name)
-		}
-	}
-	return rotating, nil
-}
-
 func (o *adoptFlags) adopt(ctx context.Context, in *input, c *client.Client, accounts []wire.Account) error {
 	o.service = sharedIntegration(accounts)
-	plan := adoption.Plan{Grantd: reviewing{adopting{c}, o.newest.file.replace}, Settle: o.settle}
+	plan := adoption.Plan{Grantd: handover.Reviewing{Grantd: adopting(c), Replace: o.newest.file.replace}, Settle: o.settle}
 	plan.Stop = func(ctx context.Context, accounts []wire.Account) error { return o.stop(ctx, in, c, accounts) }
 	if o.hasNewest() {
 		plan.Newest = func(ctx context.Context, after time.Time) iter.Seq2[adoption.Row, error] {
@@ -245,7 +228,7 @@ func (o *adoptFlags) checkStop(ctx context.Context, in *input, accounts []wire.A
 	if o.update == "" {
 		return nil
 	}
-	return o.runUpdate(ctx, in, accounts, false)
+	return o.newest.from.changing(in, o.update).RunUpdate(ctx, accounts, false)
 }
 
 // stop tells the other system which accounts it must not refresh. Events follow.
@@ -253,61 +236,18 @@ func (o *adoptFlags) stop(ctx context.Context, in *input, c *client.Client, acco
 	if o.write == "" && o.update == "" {
 		return nil
 	}
-	if err := adoption.Announce(ctx, announcing{adopting{c}}, accounts); err != nil {
+	if err := adoption.Announce(ctx, handover.Announcing{Grantd: adopting(c)}, accounts); err != nil {
 		return err
 	}
 	if o.write != "" {
-		rows := [][]string{{"tenant", "id", "integration"}}
-		for _, a := range accounts {
-			tenant, id := accountfile.OriginalNames(a.Tenant, a.ID, a.DisplayName, a.Facts)
-			rows = append(rows, []string{tenant, id, a.Integration})
-		}
-		if err := writeCSV(o.write, rows); err != nil {
+		if err := writeCSV(o.write, othersystem.StopList(accounts)); err != nil {
 			return err
 		}
 	}
 	if o.update == "" {
 		return nil
 	}
-	return o.runUpdate(ctx, in, accounts, true)
-}
-
-// runUpdate runs --update for all accounts in one transaction, which it commits or undoes.
-func (o *adoptFlags) runUpdate(ctx context.Context, in *input, accounts []wire.Account, commit bool) error {
-	db, err := connect(ctx, in, &o.newest.from, database.Kind.Change)
-	if err != nil {
-		return err
-	}
-	defer func() { _ = db.Close() }()
-	if !commit && !canRehearse(ctx, in, db, o.update) {
-		return nil
-	}
-	statement, conditions, rows := database.Statement(o.update), make(map[string]bool), int64(0)
-	for _, a := range accounts {
-		values := map[string]string{"integration": a.Integration}
-		values["tenant"], values["id"] = accountfile.OriginalNames(a.Tenant, a.ID, a.DisplayName, a.Facts)
-		matched, err := runNamed(ctx, db, statement, values, a.Tenant, a.ID)
-		if err == nil && matched == 0 {
-			err = fmt.Errorf("%w, so the other system would go on", errNoRow)
-			if a.Handover.Is(wire.HandoverAdopting) {
-				err = fmt.Errorf("%w. If the interrupted command has marked the row, let the statement match marked rows too", err)
-			}
-		}
-		if err != nil {
-			return fmt.Errorf("%s: %w", a.Name(), err)
-		}
-		if condition := statement.Condition(values); !conditions[condition] {
-			conditions[condition], rows = true, rows+matched
-		}
-	}
-	if commit {
-		return db.Commit(ctx)
-	}
-	if rows > int64(len(accounts)) && statement.UpdatesOneTable() {
-		fmt.Fprintf(in.Stderr, "--update finds %d rows for %d accounts. If the further rows belong to other accounts, nothing will refresh those.\n", rows, len(accounts))
-	}
-	_, err = db.Prepare(ctx)
-	return err
+	return o.newest.from.changing(in, o.update).RunUpdate(ctx, accounts, true)
 }
 
 // rows reads the newest tokens, unless the file is older than they can be.
@@ -347,22 +287,7 @@ func (o *adoptFlags) readNewest(ctx context.Context, in *input, after time.Time,
 		o.summarised = true
 		printSummary(in, f)
 	}
-	for row, err := range f.Rows(ctx) {
-		if err != nil {
-			return err
-		}
-		if row.Skipped != "" {
-			continue
-		}
-		r := adoption.Row{Account: row.Account}
-		if row.Problem != nil {
-			r.Problem = f.Unit + " " + fmt.Sprint(row.Number) + ": " + row.Problem.Error()
-		}
-		if !yield(r) {
-			return nil
-		}
-	}
-	return nil
+	return othersystem.ReadNewest(ctx, f, yield)
 }
 
 // openFile opens the file with the newest tokens, unless it is older than they can be.
@@ -381,81 +306,9 @@ func (o *adoptFlags) openFile(in *input, after time.Time, options accountfile.Op
 	return accountfile.Open(path, in.Stdin, options)
 }
 
-// adopting is grantd as an adoption uses it.
-type adopting struct{ *client.Client }
-
-// Adopt implements adoption.Grantd. It repeats the request if that can help.
-func (c adopting) Adopt(ctx context.Context, account string, refresh bool) (a wire.Account, err error) {
-	err = follow(ctx, removalPauseMin, removalPauseMax, func() (bool, error) {
-		a, err = c.Client.Adopt(ctx, account, refresh)
-		return err == nil, err
-	})
-	return a, err
-}
-
-// Import implements adoption.Grantd.
-func (c adopting) Import(ctx context.Context, accounts iter.Seq2[int, wire.NewAccount], dryRun bool) iter.Seq2[wire.ImportResult, error] {
-	return c.ImportAccounts(ctx, accounts, client.ImportOptions{DryRun: dryRun})
-}
-
-// reviewing takes a second look at the rows whose accounts keep their credentials: it carries out --replace,
-// or finds out whether that option would help.
-type reviewing struct {
-	adopting
-	replace bool
-}
-
-// Import implements adoption.Grantd.
-func (c reviewing) Import(ctx context.Context, accounts iter.Seq2[int, wire.NewAccount], dryRun bool) iter.Seq2[wire.ImportResult, error] {
-	return func(yield func(wire.ImportResult, error) bool) {
-		var rows []wire.NewAccount
-		for _, a := range accounts {
-			rows = append(rows, a)
-		}
-		for result, err := range c.adopting.Import(ctx, slices.All(rows), dryRun) {
-			if err == nil { // the results come in the order of the rows
-				if c.replace {
-					result, err = replaceKept(ctx, c.Client, rows[0], result, dryRun)
-				} else if knownSpent(ctx, c.Client, &rows[0], &result) {
-					result.Reason = keptSpent
-				}
-				rows = rows[1:]
-			}
-			if !yield(result, err) {
-				return
-			}
-		}
-	}
-}
-
-// announcing records that an adoption begins, if the cluster can. Only grantd status needs the record, so an
-// adoption does not wait for all nodes to be upgraded.
-type announcing struct{ adopting }
-
-// RecordHandover implements adoption.Recorder.
-func (c announcing) RecordHandover(ctx context.Context, account string, step wire.HandoverStep) (wire.Account, error) {
-	a, err := c.adopting.RecordHandover(ctx, account, step)
-	if errors.Is(err, errNoHandovers) || client.CodeOf(err) == wire.CodeInvalidRequest {
-		err = nil
-	}
-	return a, err
-}
-
-// beside returns the remark that is shown beside an account's state, if there is one.
-func beside(a wire.Account) string {
-	switch {
-	case !a.AdoptedAt.IsZero(), a.Handover.Is(wire.HandoverAdopting):
-		return "being adopted"
-	case a.Handover.Undelivered():
-		return "being handed back"
-	case a.Observed:
-		return "observed"
-	case a.CredentialExpiresAt.IsZero() && a.Resting && a.Wait == nil:
-		return "resting"
-	case a.CredentialExpiresAt.IsZero():
-		return ""
-	case a.CredentialExpiresAt.Before(time.Now()):
-		return "expired"
-	}
-	return "ends soon"
+// adopting returns grantd as an adoption or a hand-back uses it.
+func adopting(c *client.Client) handover.Grantd {
+	return handover.Grantd{Client: c, Repeat: func(ctx context.Context, try func() (bool, error)) error {
+		return follow(ctx, removalPauseMin, removalPauseMax, try)
+	}}
 }

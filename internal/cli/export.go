@@ -5,7 +5,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"io"
 	"os"
 	"strings"
 
@@ -13,6 +12,7 @@ import (
 	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/input/textfile"
 	"github.com/grantd/grantd/internal/moving/agekey"
+	"github.com/grantd/grantd/internal/moving/exporting"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -171,23 +171,11 @@ func (in *input) writeExport(ctx context.Context, c *client.Client, what wire.Ne
 		if err != nil {
 			return err
 		}
-		return to.finish(copyExport(ctx, c, what, to.file))
+		return to.finish(exporting.Copy(ctx, c, what, to.file))
 	}
-	err := copyExport(ctx, c, what, in.Stdout)
+	err := exporting.Copy(ctx, c, what, in.Stdout)
 	if err != nil {
 		return fmt.Errorf("%w; what was written is not complete, and grantd import refuses it", err)
-	}
-	return nil
-}
-
-func copyExport(ctx context.Context, c *client.Client, what wire.NewExport, w io.Writer) error {
-	from, err := c.Export(ctx, what)
-	if err != nil {
-		return err
-	}
-	defer func() { _ = from.Close() }()
-	if _, err = io.Copy(w, from); err != nil {
-		return fmt.Errorf("the export broke off: %w", err)
 	}
 	return nil
 }

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -9,16 +8,14 @@ import (
 	"maps"
 	"os"
 	"slices"
-	"time"
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/moving/adoption"
+	"github.com/grantd/grantd/internal/moving/exporting"
+	"github.com/grantd/grantd/internal/moving/othersystem"
 	"github.com/grantd/grantd/wire"
 )
-
-// handBackWait is how long one step of an account may take: a refresh that is under way ends first.
-const handBackWait = 2 * time.Minute
 
 // handBackFlags are the flags of accounts hand-back.
 type handBackFlags struct {
@@ -100,7 +97,7 @@ func (o *handBackFlags) check(in *input) error {
 		return usagef("--update writes to the database alone; leave out FILE, --plain, --to and --identity")
 	case o.update != "":
 		return nil
-	case o.plain && tableOf(in.arg()) == nil:
+	case o.plain && exporting.TableOf(in.arg()) == nil:
 		return usagef("--plain needs a FILE whose name ends in .csv or .jsonl")
 	case in.arg() == "" && in.StdoutTerminal:
 		return usagef("sealed tokens are no text for a terminal; name a FILE, or write them to one with > accounts.age")
@@ -120,14 +117,14 @@ func (o *handBackFlags) handBack(ctx context.Context, in *input, c *client.Clien
 		}
 		accounts = append(accounts, a)
 	}
-	tokens := tokenSource{c, wire.NewExport{Tenant: o.tenant, Integration: o.integration}, make(map[string]bool)}
-	file := &fileTarget{in: in, tokens: tokens, plain: o.plain, force: o.force}
-	table := &tableTarget{in: in, tokens: tokens, from: &o.table.from, update: o.update, keepForeign: o.delivered}
-	if table.options, err = o.table.options(in); err != nil {
+	tokens := exporting.NewTokenSource(c, wire.NewExport{Tenant: o.tenant, Integration: o.integration})
+	file := o.fileTarget(in, tokens)
+	table := &othersystem.TableTarget{Database: o.table.from.changing(in, o.update), Grantd: c, Tokens: tokens, KeepForeign: o.delivered}
+	if table.Options, err = o.table.options(in); err != nil {
 		return err
 	}
-	table.options.Integration = sharedIntegration(accounts)
-	plan := adoption.HandBack{Grantd: adopting{c}, Target: table, ToFile: o.update == "", WritesRefused: o.update == "" && !o.plain}
+	table.Options.Integration = sharedIntegration(accounts)
+	plan := adoption.HandBack{Grantd: adopting(c), Target: table, ToFile: o.update == "", WritesRefused: o.update == "" && !o.plain}
 	if plan.ToFile {
 		plan.Target = file
 	}
@@ -136,7 +133,7 @@ func (o *handBackFlags) handBack(ctx context.Context, in *input, c *client.Clien
 		return err
 	}
 	earlier := len(s.Arrived) + len(s.InFiles) + len(s.Delivered)
-	table.repeated = earlier > 0
+	table.Repeated = earlier > 0
 	writes := true
 	if plan.ToFile {
 		if writes, err = o.prepareFile(in, s, file); err != nil {
@@ -151,11 +148,11 @@ func (o *handBackFlags) handBack(ctx context.Context, in *input, c *client.Clien
 		plan.Target = nil
 	}
 	o.warnOfOverwriting(in, s)
-	if len(file.refused) > 0 {
-		fmt.Fprintf(in.Stderr, "The selection has %s in needs_reauth, such as %s. The sealed output includes such accounts, and this grantd does not try them again afterwards. If the provider has refused them by mistake, run grantd retry before the hand-back, or where you import them.\n", countOf(len(file.refused), "account", "accounts"), slices.Min(file.refused))
+	if len(file.Refused) > 0 {
+		fmt.Fprintf(in.Stderr, "The selection has %s in needs_reauth, such as %s. The sealed output includes such accounts, and this grantd does not try them again afterwards. If the provider has refused them by mistake, run grantd retry before the hand-back, or where you import them.\n", countOf(len(file.Refused), "account", "accounts"), slices.Min(file.Refused))
 	}
 	if o.dryRun {
-		return listSelection(in, s, table.foreign)
+		return listSelection(in, s, table.Foreign)
 	}
 	count := len(s.Refreshed) + len(s.Stopped) + len(s.Untracked)
 	if err := in.confirm(o.yes, fmt.Sprintf("Hand %d accounts back? grantd refreshes them no more: another system must.", count)); err != nil {
@@ -170,19 +167,31 @@ func (o *handBackFlags) handBack(ctx context.Context, in *input, c *client.Clien
 	case err != nil:
 		return fmt.Errorf("%w; run the command again, because some accounts may have nothing that refreshes them", err)
 	case !plan.ToFile:
-		fmt.Fprintf(in.Stderr, "The database has the tokens of %d accounts.\n", table.written)
+		fmt.Fprintf(in.Stderr, "The database has the tokens of %d accounts.\n", table.Written)
 	case o.plain && writes:
-		fmt.Fprintf(in.Stderr, "%s has the tokens of %d accounts in plain text. Remove it when the other system has them.\n", plain(in.arg()), file.written)
+		fmt.Fprintf(in.Stderr, "%s has the tokens of %d accounts in plain text. Remove it when the other system has them.\n", plain(in.arg()), file.Written)
 	case writes:
-		fmt.Fprintf(in.Stderr, "The sealed output has %s, %d of them in needs_reauth.\n", countOf(file.written, "account", "accounts"), len(file.refused))
+		fmt.Fprintf(in.Stderr, "The sealed output has %s, %d of them in needs_reauth.\n", countOf(file.Written, "account", "accounts"), len(file.Refused))
 	}
-	reportLeftOut(in, s, tokens.dead)
-	foreign := o.reportForeign(in, table.foreign, accounts)
+	reportLeftOut(in, s, tokens.Dead)
+	foreign := o.reportForeign(in, table.Foreign, accounts)
 	if len(left) > 0 {
 		first := slices.Min(slices.Collect(maps.Keys(left)))
 		return fmt.Errorf("%d accounts could not be handed back, and their tokens were not written; run the command again. The first: %s: %s", len(left), first, left[first])
 	}
 	return foreign
+}
+
+// fileTarget returns the target that writes FILE or standard output.
+func (o *handBackFlags) fileTarget(in *input, tokens exporting.TokenSource) *othersystem.FileTarget {
+	t := &othersystem.FileTarget{Tokens: tokens, Stdout: in.Stdout}
+	if o.plain {
+		t.Plain = exporting.TableOf(in.arg())
+	}
+	if !toStdout(in) {
+		t.Create = func() (othersystem.File, error) { return createPartFile(in.arg(), o.force) }
+	}
+	return t
 }
 
 // warnOfOverwriting says what a delivery can destroy if the command does not read the other system's rows.
@@ -269,7 +278,7 @@ func (o *handBackFlags) settle(s *adoption.Selection) error {
 
 // prepareFile finds the keys for FILE, and reports whether FILE is to be written. A repeated command must
 // not replace an earlier file by one that lacks that file's accounts.
-func (o *handBackFlags) prepareFile(in *input, s *adoption.Selection, file *fileTarget) (writes bool, err error) {
+func (o *handBackFlags) prepareFile(in *input, s *adoption.Selection, file *othersystem.FileTarget) (writes bool, err error) {
 	_, absent := os.Stat(in.arg())
 	exists, earlier := !toStdout(in) && absent == nil, len(s.InFiles)+len(s.Arrived)
 	const lost = "If that file is lost, and no other system has used its tokens, add --lost"
@@ -285,7 +294,7 @@ func (o *handBackFlags) prepareFile(in *input, s *adoption.Selection, file *file
 		err = unwritable(checkPartFile(in.arg(), o.force))
 	}
 	if err == nil && !o.plain {
-		file.recipients, err = o.seal.recipients(in)
+		file.Recipients, err = o.seal.recipients(in)
 	}
 	return true, err
 }
@@ -310,34 +319,4 @@ func listSelection(in *input, s *adoption.Selection, foreign map[string]string) 
 	}
 	fmt.Fprintln(in.Stderr, "The check has passed. Nothing was changed.")
 	return t.flush()
-}
-
-// RecordHandover implements adoption.Recorder.
-func (c adopting) RecordHandover(ctx context.Context, account string, step wire.HandoverStep) (wire.Account, error) {
-	return c.step(ctx, account, func(ctx context.Context) (wire.Account, error) { return c.Client.RecordHandover(ctx, account, step) })
-}
-
-// HandBack implements adoption.Recorder.
-func (c adopting) HandBack(ctx context.Context, account string) (wire.Account, error) {
-	return c.step(ctx, account, func(ctx context.Context) (wire.Account, error) { return c.Client.HandBack(ctx, account) })
-}
-
-var errNoHandovers = errors.New("the node runs an earlier version, which cannot record hand-backs; upgrade all nodes first")
-
-// step sends a request about an account, and repeats it if that can help.
-func (c adopting) step(ctx context.Context, account string, send func(context.Context) (wire.Account, error)) (a wire.Account, err error) {
-	ctx, cancel := context.WithTimeout(ctx, handBackWait)
-	defer cancel()
-	err = follow(ctx, removalPauseMin, removalPauseMax, func() (bool, error) {
-		a, err = send(ctx)
-		return err == nil, err
-	})
-	if client.CodeOf(err) == wire.CodeNotFound { // which is also the answer to an unknown route
-		_, err = c.Account(ctx, account)
-		err = cmp.Or(err, errNoHandovers)
-	}
-	if code := client.CodeOf(err); code == wire.CodeNotFound || code == wire.CodeDisconnected {
-		err = adoption.ErrGone
-	}
-	return a, err
 }

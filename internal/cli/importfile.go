@@ -16,6 +16,8 @@ import (
 	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/input/textfile"
 	"github.com/grantd/grantd/internal/moving/accountfile"
+	"github.com/grantd/grantd/internal/moving/agekey"
+	"github.com/grantd/grantd/internal/moving/importing"
 )
 
 // fileFlags are the flags of import that go with --file.
@@ -134,7 +136,7 @@ func (o *importFlags) importFile(ctx context.Context, in *input, c *client.Clien
 	if err != nil {
 		return err
 	}
-	options.UsesOAuth = oauthLookup(ctx, c)
+	options.UsesOAuth = importing.OAuthLookup(ctx, c)
 	path := o.file.path
 	if path != "-" {
 		if path, err = clean.Path(path); err != nil {
@@ -155,12 +157,11 @@ func (o *importFlags) importRows(ctx context.Context, in *input, c *client.Clien
 		return err
 	}
 	printSummary(in, f)
-	d := definitions{in: in, c: c, all: f.Definitions, dryRun: o.file.dryRun}
-	if err := d.define(ctx); err != nil {
+	made, err := importing.Define(ctx, c, f.Definitions, o.file.dryRun, in.say)
+	if err != nil {
 		return err
 	}
-	r, err := newFileImport(in, c, f, o), error(nil)
-	r.made = d.made
+	r := newImportReport(in, c, f, o, made)
 	if o.file.errors != "" {
 		if r.rejects, err = newRejectsFile(f, o.file.errors, path); err != nil {
 			return err
@@ -168,10 +169,10 @@ func (o *importFlags) importRows(ctx context.Context, in *input, c *client.Clien
 	}
 	fmt.Fprint(in.Stderr, advice(f, path))
 	r.bar = in.progress()
-	err = r.run(ctx)
+	err = r.Run(ctx)
 	r.bar.stop()
-	if !o.observed && len(r.touched) > 0 {
-		mentionObserved(ctx, in, c, clean.Name(o.integration), r.touched)
+	if !o.observed && len(r.Touched) > 0 {
+		mentionObserved(ctx, in, c, clean.Name(o.integration), r.Touched)
 	}
 	return r.finish(err)
 }
@@ -240,4 +241,36 @@ func newRejectsFile(f *accountfile.File, path, from string) (*rejectsFile, error
 		return nil, part.finish(err)
 	}
 	return &rejectsFile{rejects, part}, nil
+}
+
+// identities reads the private keys that open an export: from files, or else from the environment.
+func (in *input) identities(paths []string) (all []age.Identity, err error) {
+	texts := map[string][]byte{}
+	for _, path := range paths {
+		if texts[path], err = readKeys("--identity", path); err != nil {
+			return nil, err
+		}
+	}
+	if text := in.getenv(envIdentity); text != "" && len(paths) == 0 {
+		texts["$"+envIdentity] = []byte(text)
+	}
+	for name, text := range texts {
+		keys, err := agekey.Identities(text, func() (string, error) { return in.passphrase(name) })
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", name, err)
+		}
+		all = append(all, keys...)
+	}
+	if len(all) == 0 {
+		return nil, errors.New("is sealed; name the file with its private key with --identity, or set $" + envIdentity)
+	}
+	return all, nil
+}
+
+func (in *input) passphrase(of string) (string, error) {
+	s, err := in.secret(secretFrom{env: envPassphrase, prompt: "passphrase of " + plain(of)})
+	if err == nil && s == "" {
+		err = errors.New("needs a passphrase; set $" + envPassphrase)
+	}
+	return s.Reveal(), err
 }

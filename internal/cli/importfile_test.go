@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/grantd/grantd/internal/moving/importing"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -81,9 +82,9 @@ func TestAnImportThatBreaksOffSaysHowFarItCame(t *testing.T) {
 }
 
 func TestManyRejectsDoNotWaitForTheServer(t *testing.T) {
-	rows := "tenant,refresh_token\na,rt-1\n" + strings.Repeat(",rt\n", maxWaiting+10) + "b,rt-2\n"
+	rows := "tenant,refresh_token\na,rt-1\n" + strings.Repeat(",rt\n", importing.MaxWaiting+10) + "b,rt-2\n"
 	got := newFakeServer(t).against(rows, "import", "--file", "-", "--integration", "crm")
-	if want := "10010 times: column tenant is empty"; got.code != exitFailed || !strings.Contains(got.stderr, want) || strings.Count(got.stdout, "\n") != maxWaiting+13 {
+	if want := "10010 times: column tenant is empty"; got.code != exitFailed || !strings.Contains(got.stderr, want) || strings.Count(got.stdout, "\n") != importing.MaxWaiting+13 {
 		t.Errorf("exit %d, %d lines, stderr %q", got.code, strings.Count(got.stdout, "\n"), got.stderr)
 	}
 }

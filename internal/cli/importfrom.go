@@ -12,6 +12,8 @@ import (
 	"github.com/grantd/grantd/internal/input/textfile"
 	"github.com/grantd/grantd/internal/moving/accountfile"
 	"github.com/grantd/grantd/internal/moving/accountfile/database"
+	"github.com/grantd/grantd/internal/moving/importing"
+	"github.com/grantd/grantd/internal/moving/othersystem"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -79,7 +81,7 @@ func (o *importFlags) importFrom(ctx context.Context, in *input, c *client.Clien
 	if o.from.nango.url != "" {
 		return o.importFromNango(ctx, in, c, options)
 	}
-	options.UsesOAuth = oauthLookup(ctx, c)
+	options.UsesOAuth = importing.OAuthLookup(ctx, c)
 	db, err := o.from.open(ctx, in)
 	if err != nil {
 		return err
@@ -101,6 +103,16 @@ func (o *importFlags) importFrom(ctx context.Context, in *input, c *client.Clien
 // open connects to the database, to read rows.
 func (o *fromFlags) open(ctx context.Context, in *input) (*database.DB, error) {
 	return connect(ctx, in, o, database.Kind.Open)
+}
+
+// changing returns the database, to run a statement in it.
+func (o *fromFlags) changing(in *input, update string) othersystem.Database {
+	return othersystem.Database{
+		Update: update, Query: o.query, Say: in.say,
+		Connect: func(ctx context.Context, how othersystem.Opener) (*database.Changes, error) {
+			return connect(ctx, in, o, how)
+		},
+	}
 }
 
 // connect connects to the database. If it wants a password that is nowhere, a person is asked, once.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"flag"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/grantd/grantd/client"
@@ -12,6 +11,7 @@ import (
 	"github.com/grantd/grantd/internal/input/textfile"
 	"github.com/grantd/grantd/internal/moving/accountfile"
 	"github.com/grantd/grantd/internal/moving/accountfile/nango"
+	"github.com/grantd/grantd/internal/moving/fromnango"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -39,15 +39,6 @@ func (o *nangoFlags) register(fs *flag.FlagSet) {
 	})
 }
 
-// nangoMove is one run of an import from Nango.
-type nangoMove struct {
-	in             *input
-	nango          *nango.Client
-	grantd         *client.Client
-	create, dryRun bool
-	observed       bool // Nango goes on refreshing
-}
-
 // importFromNango imports the connections of Nango.
 func (o *importFlags) importFromNango(ctx context.Context, in *input, c *client.Client, options accountfile.Options) error {
 	base, err := baseURL(o.from.nango.url)
@@ -58,19 +49,12 @@ func (o *importFlags) importFromNango(ctx context.Context, in *input, c *client.
 	if err != nil {
 		return err
 	}
-	m := &nangoMove{in: in, nango: nango.New(base, key), grantd: c, create: o.from.nango.create, dryRun: o.file.dryRun, observed: o.observed}
-	defer m.nango.Close()
-	stream, err := m.stream(ctx, &options)
-	if err != nil {
-		return err
+	m := fromnango.Move{
+		Nango: nango.New(base, key), Grantd: c, Create: o.from.nango.create, DryRun: o.file.dryRun, Observed: o.observed,
+		Ignored: o.from.nango.ignored, Say: in.say,
 	}
-	stream.Settings = o.from.nango.settings(options)
-	guard, err := newNangoGuard(ctx, c, stream, options)
-	if err != nil {
-		return err
-	}
-	stream.Withhold = guard.withhold
-	f, err := accountfile.OpenStream("Nango", "connection", stream, options)
+	defer m.Nango.Close()
+	f, stream, err := m.Open(ctx, options)
 	if err != nil {
 		return err
 	}
@@ -82,38 +66,6 @@ func (o *importFlags) importFromNango(ctx context.Context, in *input, c *client.
 		fmt.Fprintf(in.Stderr, "grantd does not take over these settings of connections: %s. If your application needs one, read it from Nango before you delete the integration there.\n", plain(strings.Join(names, ", ")))
 	}
 	return err
-}
-
-// stream lists the connections that the options select, and prepares their integrations. The
-// integration in the options may be a key of Nango, and is replaced by its id in grantd.
-func (m *nangoMove) stream(ctx context.Context, options *accountfile.Options) (*nango.Stream, error) {
-	connections, err := m.nango.Connections(ctx)
-	if err != nil {
-		return nil, err
-	}
-	if err := nango.NameAccounts(connections, m.grantd.AllAccounts(ctx, client.AccountFilter{Limit: 1000})); err != nil {
-		return nil, fmt.Errorf("cannot find out which accounts grantd has already: %w", err)
-	}
-	ids := nango.IntegrationIDs(connections)
-	if only := &options.Defaults.Integration; *only != "" {
-		if id, isKey := ids[*only]; isKey {
-			*only = id
-		}
-		connections = slices.DeleteFunc(connections, func(c nango.Connection) bool { return ids[c.Integration] != *only })
-	}
-	targets, err := m.targets(ctx, connections, ids)
-	return &nango.Stream{Client: m.nango, Connections: connections, Targets: targets}, err
-}
-
-// settings returns what --map and --nango-ignore say about settings of connections.
-func (o *nangoFlags) settings(options accountfile.Options) nango.Settings {
-	s := nango.Settings{Ignored: o.ignored}
-	for _, column := range options.Columns {
-		if name, ok := strings.CutPrefix(column, nango.SettingPrefix); ok {
-			s.Mapped = append(s.Mapped, name)
-		}
-	}
-	return s
 }
 
 func (o *nangoFlags) key(in *input) (wire.Secret, error) {

@@ -246,3 +246,6 @@ func (in *input) warn(warnings []string) {
 		fmt.Fprintf(in.Stderr, "grantd: warning: %s\n", plain(w))
 	}
 }
+
+// say prints one line of remarks on standard error.
+func (in *input) say(line string) { fmt.Fprintln(in.Stderr, plain(line)) }

@@ -70,6 +70,15 @@ func (f *partFile) finish(err error) error {
 	return f.file.Commit()
 }
 
+// Write implements othersystem.File.
+func (f *partFile) Write(p []byte) (int, error) { return f.file.Write(p) }
+
+// Commit implements othersystem.File.
+func (f *partFile) Commit() error { return f.finish(nil) }
+
+// Discard implements othersystem.File.
+func (f *partFile) Discard() error { return f.file.Discard() }
+
 // checkPartFile finds out whether createPartFile will succeed, and leaves nothing behind.
 func checkPartFile(path string, force bool) error {
 	f, err := createPartFile(path, force)

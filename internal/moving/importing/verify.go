@@ -1,4 +1,4 @@
-package cli
+package importing
 
 import (
 	"context"
@@ -19,8 +19,8 @@ const (
 	trialUnknown = "unknown"
 )
 
-// errNotVerified ends an import whose first accounts could not be shown to work.
-var errNotVerified = errors.New("--verify has stopped the import")
+// ErrNotVerified ends an import whose first accounts could not be shown to work.
+var ErrNotVerified = errors.New("--verify has stopped the import")
 
 // verifier tries the first accounts of each integration at its provider, as they are imported. Mistakes in
 // the OAuth client, the region or the encoding of tokens are usually the same for a whole integration.
@@ -48,7 +48,7 @@ func (v *verifier) try(ctx context.Context, a *wire.NewAccount, result wire.Impo
 	}
 	name := result.Tenant + "/" + result.ID
 	if outcome, detail, err = v.check(ctx, name, a, result.Result == wire.ImportCreated); err != nil {
-		return trialUnknown, "", fmt.Errorf("%w, because %s could not be tried: %w", errNotVerified, name, err)
+		return trialUnknown, "", fmt.Errorf("%w, because %s could not be tried: %w", ErrNotVerified, name, err)
 	}
 	n := v.counts[a.Integration]
 	if n == nil {
@@ -59,11 +59,11 @@ func (v *verifier) try(ctx context.Context, a *wire.NewAccount, result wire.Impo
 	case trialPassed:
 		n.passed++
 	case trialFailed:
-		err = fmt.Errorf("%w, because %s does not work at the provider: %s. Compare the fields above with your table, and the integration's OAuth client with the one that got the tokens. The account stays in grantd; when you have corrected the cause, import again with --retry-dead", errNotVerified, name, detail)
+		err = fmt.Errorf("%w, because %s does not work at the provider: %s. Compare the fields above with your table, and the integration's OAuth client with the one that got the tokens. The account stays in grantd; when you have corrected the cause, import again with --retry-dead", ErrNotVerified, name, detail)
 	default:
 		// A single account may have an expired token. If as many show nothing as were to pass, more will not help.
 		if n.unknown++; n.unknown >= max(v.want, 2) {
-			err = fmt.Errorf("%w, because %d accounts of %s could not be tried: %s", errNotVerified, n.unknown, a.Integration, detail)
+			err = fmt.Errorf("%w, because %d accounts of %s could not be tried: %s", ErrNotVerified, n.unknown, a.Integration, detail)
 		}
 	}
 	return outcome, detail, err
@@ -137,14 +137,13 @@ func trialOutcome(check wire.IntegrationCheck, steps []string) (outcome, detail 
 	return outcome, strings.TrimSuffix(detail, ".")
 }
 
-// finish says how many accounts have passed. The error is about an integration of which none has.
-func (v *verifier) finish() (text string, err error) {
-	passed := 0
-	for _, integration := range slices.Sorted(maps.Keys(v.counts)) {
-		n := v.counts[integration]
+// Verified says how many accounts have passed. The error is about an integration of which none has.
+func (r *Import) Verified() (passed int, err error) {
+	for _, integration := range slices.Sorted(maps.Keys(r.verify.counts)) {
+		n := r.verify.counts[integration]
 		if passed += n.passed; n.passed == 0 && err == nil {
 			err = fmt.Errorf("no account of %s could be verified", integration)
 		}
 	}
-	return "Verified at the provider: " + countOf(passed, "account", "accounts") + ".", err
+	return passed, err
 }

@@ -1,4 +1,4 @@
-package cli
+package importing
 
 import (
 	"context"
@@ -7,49 +7,25 @@ import (
 	"fmt"
 	"slices"
 
-	"filippo.io/age"
-
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/internal/moving/agekey"
 	"github.com/grantd/grantd/wire"
 )
 
-// identities reads the private keys that open an export: from files, or else from the environment.
-func (in *input) identities(paths []string) (all []age.Identity, err error) {
-	texts := map[string][]byte{}
-	for _, path := range paths {
-		if texts[path], err = readKeys("--identity", path); err != nil {
-			return nil, err
-		}
-	}
-	if text := in.getenv(envIdentity); text != "" && len(paths) == 0 {
-		texts["$"+envIdentity] = []byte(text)
-	}
-	for name, text := range texts {
-		keys, err := agekey.Identities(text, func() (string, error) { return in.passphrase(name) })
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", name, err)
-		}
-		all = append(all, keys...)
-	}
-	if len(all) == 0 {
-		return nil, errors.New("is sealed; name the file with its private key with --identity, or set $" + envIdentity)
-	}
-	return all, nil
-}
+// pageSize is the number of integrations in a request.
+const pageSize = 500
 
-func (in *input) passphrase(of string) (string, error) {
-	s, err := in.secret(secretFrom{env: envPassphrase, prompt: "passphrase of " + plain(of)})
-	if err == nil && s == "" {
-		err = errors.New("needs a passphrase; set $" + envPassphrase)
-	}
-	return s.Reveal(), err
+// Define makes the providers and integrations of an export, and passes its remarks to say. A dry run makes
+// nothing, and returns the integrations that it would make.
+func Define(ctx context.Context, c *client.Client, all []wire.Definition, dryRun bool, say func(string)) (made map[string]bool, err error) {
+	d := definitions{say: say, c: c, all: all, dryRun: dryRun}
+	err = d.define(ctx)
+	return d.made, err
 }
 
 // definitions makes what the accounts of an export need, unless it is there. What is there stays as it
 // is: accounts may use it.
 type definitions struct {
-	in     *input
+	say    func(string)
 	c      *client.Client
 	all    []wire.Definition
 	dryRun bool
@@ -118,7 +94,7 @@ func (d *definitions) integration(ctx context.Context, one wire.Definition) erro
 	}
 	switch {
 	case err == nil && old.ClientID != n.ClientID:
-		fmt.Fprintf(d.in.Stderr, "The integration %s is here with another client id than in the export. Refresh tokens work only with the client that they were issued to.\n", plain(one.ID))
+		d.say(fmt.Sprintf("The integration %s is here with another client id than in the export. Refresh tokens work only with the client that they were issued to.", one.ID))
 		return nil
 	case err == nil:
 		return nil
@@ -127,7 +103,7 @@ func (d *definitions) integration(ctx context.Context, one wire.Definition) erro
 		return nil
 	}
 	if _, err = d.c.PutIntegration(ctx, one.ID, n); err == nil {
-		fmt.Fprintf(d.in.Stderr, "The integration %s was made.\n", plain(one.ID))
+		d.say(fmt.Sprintf("The integration %s was made.", one.ID))
 	}
 	return err
 }

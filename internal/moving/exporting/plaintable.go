@@ -1,4 +1,4 @@
-package cli
+package exporting
 
 import (
 	"encoding/csv"
@@ -13,14 +13,14 @@ import (
 	"github.com/grantd/grantd/wire"
 )
 
-// plainTable writes accounts as another system can load them.
-type plainTable struct {
-	add   func(*wire.NewAccount) error
-	close func() error
+// PlainTable writes accounts as another system can load them.
+type PlainTable struct {
+	Add   func(*wire.NewAccount) error
+	Close func() error
 }
 
-// tableOf returns what writes a file of this name; nil: it cannot be written.
-func tableOf(name string) func(io.Writer) plainTable {
+// TableOf returns what writes a file of this name; nil: it cannot be written.
+func TableOf(name string) func(io.Writer) PlainTable {
 	switch strings.ToLower(filepath.Ext(name)) {
 	case ".csv":
 		return csvTable
@@ -30,18 +30,18 @@ func tableOf(name string) func(io.Writer) plainTable {
 	return nil
 }
 
-func jsonTable(w io.Writer) plainTable {
+func jsonTable(w io.Writer) PlainTable {
 	lines := json.NewEncoder(w)
 	lines.SetEscapeHTML(false)
-	return plainTable{func(a *wire.NewAccount) error { return lines.Encode(a) }, func() error { return nil }}
+	return PlainTable{func(a *wire.NewAccount) error { return lines.Encode(a) }, func() error { return nil }}
 }
 
-// columns are those that grantd import --file finds.
-var columns = []string{"tenant", "id", "integration", "type", "access_token", "refresh_token", "expires_at", "scopes", "api_key", "username", "password"}
+// Columns are those that grantd import --file finds.
+var Columns = []string{"tenant", "id", "integration", "type", "access_token", "refresh_token", "expires_at", "scopes", "api_key", "username", "password"}
 
-// rowOf returns what an account has in these columns. Its tenant and id have the names that they were
+// RowOf returns what an account has in these columns. Its tenant and id have the names that they were
 // imported with.
-func rowOf(a *wire.NewAccount) []string {
+func RowOf(a *wire.NewAccount) []string {
 	c, end := &a.Credentials, ""
 	if c.ExpiresAt != nil {
 		end = c.ExpiresAt.UTC().Format(time.RFC3339)
@@ -53,13 +53,13 @@ func rowOf(a *wire.NewAccount) []string {
 	}
 }
 
-func csvTable(w io.Writer) plainTable {
+func csvTable(w io.Writer) PlainTable {
 	rows := csv.NewWriter(w)
-	_ = rows.Write(columns) // close returns the error
-	return plainTable{func(a *wire.NewAccount) error {
+	_ = rows.Write(Columns) // Close returns the error
+	return PlainTable{func(a *wire.NewAccount) error {
 		if kind := a.Credentials.Type; kind == wire.TypeJWTBearer || kind == wire.TypeTokenExchange || kind == wire.TypeValuesExchange {
 			return fmt.Errorf("%s/%s is of type %s, which no table can hold; write to a .jsonl file", a.Tenant, a.ID, kind)
 		}
-		return rows.Write(rowOf(a))
+		return rows.Write(RowOf(a))
 	}, func() error { rows.Flush(); return rows.Error() }}
 }

@@ -1,4 +1,4 @@
-package cli
+package othersystem
 
 import (
 	"context"
@@ -78,8 +78,8 @@ func (t *bufferedTable) tokensIn(row *accountfile.Row) storedTokens {
 }
 
 // readRows returns the tokens that --query finds, by the name of the account.
-func (t *tableTarget) readRows(ctx context.Context, db *database.Changes) (map[string]storedTokens, error) {
-	table, err := bufferTable(ctx, db.Query(t.from.query))
+func (t *TableTarget) readRows(ctx context.Context, db *database.Changes) (map[string]storedTokens, error) {
+	table, err := bufferTable(ctx, db.Query(t.Query))
 	if err != nil {
 		return nil, fmt.Errorf("--query: %w", err)
 	}
@@ -87,7 +87,7 @@ func (t *tableTarget) readRows(ctx context.Context, db *database.Changes) (map[s
 	if len(table.rows) == 0 {
 		return found, nil
 	}
-	f, err := accountfile.OpenTable("the query", table, t.options)
+	f, err := accountfile.OpenTable("the query", table, t.Options)
 	if err != nil {
 		return nil, err
 	}
@@ -114,7 +114,7 @@ func (t *tableTarget) readRows(ctx context.Context, db *database.Changes) (map[s
 
 // foreignRows returns why the rows of some accounts must not be written, by name. Only a refresh token that
 // grantd has replaced may be overwritten. accounts are the selected ones, and tokens have their credentials.
-func (t *tableTarget) foreignRows(ctx context.Context, accounts []wire.Account, tokens []*wire.NewAccount, rows map[string]storedTokens) (map[string]string, error) {
+func (t *TableTarget) foreignRows(ctx context.Context, accounts []wire.Account, tokens []*wire.NewAccount, rows map[string]storedTokens) (map[string]string, error) {
 	const unknown = "its row has a refresh token that grantd has not replaced, so the other system may have refreshed the account, or the customer may have connected again"
 	refreshed := make(map[string]bool, len(accounts))
 	for _, a := range accounts {
@@ -142,7 +142,7 @@ func (t *tableTarget) foreignRows(ctx context.Context, accounts []wire.Account, 
 	if len(questions) == 0 {
 		return foreign, nil
 	}
-	for result, err := range t.tokens.c.ImportAccounts(ctx, slices.All(questions), client.ImportOptions{DryRun: true}) {
+	for result, err := range t.Grantd.ImportAccounts(ctx, slices.All(questions), client.ImportOptions{DryRun: true}) {
 		if err != nil {
 			return nil, err
 		}

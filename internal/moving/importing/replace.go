@@ -1,4 +1,4 @@
-package cli
+package importing
 
 import (
 	"cmp"
@@ -12,10 +12,10 @@ import (
 	"github.com/grantd/grantd/wire"
 )
 
-// replaceKept carries out --replace for a row that the server has answered. If the account has kept its
+// ReplaceKept carries out --replace for a row that the server has answered. If the account has kept its
 // credentials because of the row's expiry, the row is imported as a single account, whose expiry is not
 // compared. The server still refuses a token that grantd has spent, and a dry run says so too.
-func replaceKept(ctx context.Context, c *client.Client, row wire.NewAccount, result wire.ImportResult, dryRun bool) (wire.ImportResult, error) {
+func ReplaceKept(ctx context.Context, c *client.Client, row wire.NewAccount, result wire.ImportResult, dryRun bool) (wire.ImportResult, error) {
 	if result.Result != wire.ImportKept || result.Reason != wire.KeptNewer && result.Reason != wire.KeptAgeUnknown {
 		return result, nil
 	}
@@ -43,7 +43,7 @@ func replaceKept(ctx context.Context, c *client.Client, row wire.NewAccount, res
 		reason = ""
 	}
 	if dryRun {
-		result.Result, result.Reason = importLater, reason
+		result.Result, result.Reason = Unchecked, reason
 		return result, nil
 	}
 	row.Exported, row.RetryDead = nil, row.RetryDead || row.Credentials.Type == wire.TypeOAuth2
@@ -89,9 +89,9 @@ func reasonWithoutExpiry(ctx context.Context, c *client.Client, row *wire.NewAcc
 	return reason, nil
 }
 
-// knownSpent reports whether a row was kept because its token is known to be spent, so that --replace
+// KnownSpent reports whether a row was kept because its token is known to be spent, so that --replace
 // would not help. It only chooses the advice, so an error counts as no.
-func knownSpent(ctx context.Context, c *client.Client, row *wire.NewAccount, result *wire.ImportResult) bool {
+func KnownSpent(ctx context.Context, c *client.Client, row *wire.NewAccount, result *wire.ImportResult) bool {
 	if result.Reason != wire.KeptNewer {
 		return false
 	}

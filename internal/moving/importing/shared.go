@@ -1,12 +1,10 @@
-package cli
+package importing
 
 import (
 	"context"
-	"encoding/json"
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/moving/accountfile"
-	"github.com/grantd/grantd/wire"
 )
 
 // sharedTokens applies a rule of the server to a dry run: a refresh token that rotates can serve only one
@@ -60,24 +58,4 @@ func (s *sharedTokens) rotatingProvider(ctx context.Context, integration string)
 		s.rotating[integration] = provider
 	}
 	return provider, err
-}
-
-// rotatingProvider returns the provider of an integration, or "" if it does not rotate refresh tokens.
-func rotatingProvider(ctx context.Context, c *client.Client, integration string) (string, error) {
-	in, err := c.Integration(ctx, integration)
-	if err != nil {
-		return "", err
-	}
-	var rotation string
-	if own, ok := in.Settings["refresh_rotation"]; ok {
-		err = json.Unmarshal(own, &rotation)
-	} else if in.Provider != wire.ProviderCustom { // The catalogue has no entry for it.
-		var entry wire.Provider
-		entry, err = c.Provider(ctx, in.Provider)
-		rotation = entry.RefreshRotation
-	}
-	if err != nil || rotation != "" && rotation != "rotating" {
-		return "", err
-	}
-	return in.Provider, nil
 }
