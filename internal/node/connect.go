@@ -72,11 +72,3 @@ func (core *Core) startConnect(ctx context.Context, c CoreConfig) {
 	core.background.Go(func() { core.batches.Run(ctx, core.Member.LeadsMeta) })
 	core.background.Go(func() { core.pruneAudit(ctx) })
 }
-
-// stopWork ends the background work, and waits for it.
-func (core *Core) stopWork() {
-	if core.stopBackground != nil {
-		core.stopBackground()
-	}
-	core.background.Wait()
-}

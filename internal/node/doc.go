@@ -12,11 +12,13 @@
 //
 //   - node.go starts a node with its listener, and ends it in order; core.go does
 //     the same for the parts behind it.
+//   - lifecycle.go has the order in which services stop, also after a start that has failed.
 //   - actoradapters.go gives the actors the store, the registry and other nodes.
 //   - connect.go starts connect links, and their background work.
 //   - serving.go answers other nodes about accounts, and members.go the HTTP API about
 //     nodes.
 //   - feed.go makes the event stream, and deliveries.go lists webhook deliveries of all
 //     nodes.
+//   - kekcheck.go notices that a running node could not start again with its key.
 //   - check.go compares the configuration with what was fixed when the data was made.
 package node

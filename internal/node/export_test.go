@@ -27,6 +27,8 @@ func Serve(core *Core, c config.HTTP, ln net.Listener, h http.Handler) *Node {
 	n.core, n.proxy = core, proxy.New(proxy.Config{Accounts: core.Accounts(), Integrations: core.Registry})
 	n.gateway = core.newGateway(n.proxy, "test")
 	n.setHandler(h)
+	n.running.add(stageCore, core.Close)
+	n.running.add(stageServing, n.stopServing)
 	return n
 }
 

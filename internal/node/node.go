@@ -49,6 +49,7 @@ type Options struct {
 
 // Node is a running node. It must be closed, also after Failed has reported an end.
 type Node struct {
+	running        lifecycle
 	core           *Core
 	proxy          *proxy.Proxy
 	gateway        *mcpgateway.Gateway
@@ -91,10 +92,7 @@ func Start(ctx context.Context, o Options) (*Node, error) {
 	n := newStartingNode(&fdLimitListener{Listener: ln, log: loglimit.New(o.Logger, time.Minute, 1)}, c.HTTP, o.Logger)
 	n.name, n.version, n.cert, n.gcBallast = c.Node.Name, o.Version, cert, make([]byte, gcBallastBytes)
 	if err := n.start(ctx, o); err != nil {
-		err = errors.Join(err, n.server.Close())
-		<-n.served
-		n.traces.Close()
-		return nil, err
+		return nil, errors.Join(err, n.running.stop(context.WithoutCancel(ctx)))
 	}
 	return n, nil
 }
@@ -119,6 +117,7 @@ func newStartingNode(ln net.Listener, c config.HTTP, log *slog.Logger) *Node {
 	}
 	n.server.ErrorLog = slog.NewLogLogger(log.Handler(), slog.LevelDebug)
 	go n.serve()
+	n.running.add(stageServer, n.closeServer)
 	return n
 }
 
@@ -128,6 +127,7 @@ func (n *Node) start(ctx context.Context, o Options) error {
 	if n.traces, err = openTraces(ctx, o); err != nil {
 		return fmt.Errorf("traces: %w", err)
 	}
+	n.running.add(stageTraces, closing(n.traces.Close))
 	store, err := openBucket(ctx, o.Config.Backup)
 	if err != nil {
 		return err
@@ -137,15 +137,16 @@ func (n *Node) start(ctx context.Context, o Options) error {
 		return err
 	}
 	n.core = core
+	n.running.add(stageCore, core.Close)
 	if err := n.ensureAdmin(ctx, o.Config.Auth.AdminKeyFile, o.Logger); err != nil {
-		return errors.Join(err, core.Close(context.WithoutCancel(ctx)))
+		return err
 	}
 	if err := n.configureSignIn(o.Config); err != nil {
-		return errors.Join(err, core.Close(context.WithoutCancel(ctx)))
+		return err
 	}
 	allow, err := o.Config.Outgoing.Allowed()
 	if err != nil {
-		return errors.Join(err, core.Close(context.WithoutCancel(ctx)))
+		return err
 	}
 	n.proxy = proxy.New(proxy.Config{
 		Accounts: core.Accounts(), Integrations: core.Registry, Grants: core.grants, Outgoing: outgoingOptions(allow), Limits: proxyLimits(o.Config.Proxy),
@@ -154,6 +155,7 @@ func (n *Node) start(ctx context.Context, o Options) error {
 	n.gateway = core.newGateway(n.proxy, o.Version)
 	n.scheduleBackups(store, o.Config.Backup)
 	n.setHandler(n.api(o))
+	n.running.add(stageServing, n.stopServing)
 	return nil
 }
 
@@ -316,7 +318,10 @@ const lingerFor = time.Second
 // it goes on answering. Then it finishes requests in flight, then refreshes under way, and
 // then it closes raft and the store. Each of these steps has half of the time that is left
 // until ctx ends, and the last one has all of it. What is not finished by then is cut off.
-func (n *Node) Close(ctx context.Context) error {
+func (n *Node) Close(ctx context.Context) error { return n.running.stop(ctx) }
+
+// stopServing hands over what the node owns, closes the listener, and finishes the requests in flight.
+func (n *Node) stopServing(ctx context.Context) error {
 	n.closing.Store(true)
 	drained, linger := time.After(n.drain), time.Duration(0)
 	step(ctx, n.core.Leave)
@@ -345,8 +350,13 @@ func (n *Node) Close(ctx context.Context) error {
 			err = errors.Join(err, fmt.Errorf("requests were cut off: %w", cut), n.server.Close())
 		}
 	})
-	err = errors.Join(err, n.core.Close(ctx))
-	n.traces.Close()
+	return err
+}
+
+// closeServer ends the server that answers probes during a start. After stopServing, nothing is left to end.
+func (n *Node) closeServer(context.Context) error {
+	err := n.server.Close()
+	<-n.served
 	return err
 }
 

@@ -105,9 +105,6 @@ const webhookDrain = 3 * time.Second
 
 // stopWebhooks ends the deliveries of this node.
 func (core *Core) stopWebhooks(ctx context.Context) {
-	if core.Webhooks == nil {
-		return
-	}
 	ctx, cancel := context.WithTimeout(ctx, webhookDrain)
 	defer cancel()
 	core.Webhooks.Stop(ctx)
