@@ -16,7 +16,7 @@ import (
 var link = regexp.MustCompile(`\]\(([^)\s:]+)\)(?:: ` + "`([A-Za-z]+)`" + `)?`)
 
 // TestLinksInTheDocumentsLeadSomewhere also checks names that follow a link to a Go file,
-// as in docs/architecture.md.
+// as in docs/decisions/irreversible-steps.md.
 func TestLinksInTheDocumentsLeadSomewhere(t *testing.T) {
 	names := []string{"README.md", "CONTRIBUTING.md", "tests/README.md"}
 	for _, pattern := range []string{"docs/*.md", "docs/*/*.md", "*/DESIGN.md", "*/*/DESIGN.md", "*/*/*/DESIGN.md"} {
