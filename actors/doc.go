@@ -50,4 +50,12 @@
 //   - reuse.go: whether the old refresh token may be presented once more.
 //   - offer.go, offersender.go: how an answer in a node's journal gets to the account's owner.
 //   - unusedclaim.go: claims for which nothing was sent.
+//
+// # Further subjects
+//
+//   - earlyretry.go: a caller without a valid token gets an early retry.
+//   - lifetime.go: grantd learns that tokens expire sooner than it had assumed.
+//   - customers.go: other customers' accounts show whether a refusal concerns all of them.
+//   - batching.go: scheduled refreshes share rounds of raft.
+//   - waits.go: an account shows what it waits for.
 package actors

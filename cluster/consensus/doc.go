@@ -29,5 +29,13 @@
 // whether a leader may answer reads. shard.go, kv.go and outbox.go are the views of a
 // group for the rest of grantd.
 //
+// Further subjects:
+//
+//   - readlease.go lets a follower answer reads. readgrants.go makes a write wait for such followers, and
+//     succession.go makes a new leader wait for the leases of its predecessor.
+//   - promises.go and recover.go keep a node with a restored disk from voting until it has caught up.
+//   - idle.go lets groups without work become idle.
+//   - retention.go decides how long logs are kept, and snapshots.go how many snapshots are sent at once.
+//
 // DESIGN.md in this folder explains the decisions.
 package consensus

@@ -21,4 +21,6 @@
 //   - outbox.go reads the events of a group here or at another node.
 //   - seen.go remembers the addresses of other nodes.
 //   - adapters.go connects placement to raft, gossip and RPC.
+//   - successor.go tells the nodes of the old cluster to exit after a takeover.
+//   - readleases.go renews the leases under which this node answers reads as a follower.
 package member

@@ -7,7 +7,8 @@
 //
 // command.go has the parser and commands.go the table of commands. Each command has a
 // file of its own. Most ask a node: their call gets a client, and they have the flags
-// --addr and --key.
+// --addr and --key. The commands that import, export, adopt and hand back accounts leave the
+// work to the packages in internal/moving. program.go and package localproxy are grantd run.
 package cli
 
 import (

@@ -32,4 +32,8 @@
 //     quirks.go (special cases of requests), send.go, flight.go (the deadline).
 //   - Its answer: message.go and words.go (reading), classify.go (what it means), grant.go
 //     (the tokens).
+//   - Failures: retryafter.go (how long to wait), relocate.go (a redirect to another data centre), quote.go
+//     (secrets in a provider's message).
+//   - Other credentials: login.go (a customer's login), verify.go (the test of an API key), installed.go
+//     (installed apps), externalid.go (an AWS role that ignores the external id).
 package oauth

@@ -14,4 +14,12 @@
 // adminkey.go; webhook.go and webhookedit.go; provider.go; keyset.go; setting.go and
 // grantkey.go; signingkey.go; job.go and deletion.go; usage.go; tenant.go. reminder.go finds the key of a
 // session.
+//
+// Further subjects:
+//
+//   - mint.go makes keys for one task, which are not stored.
+//   - keyuse.go records the last use of a key without a write for each request.
+//   - adminrotate.go replaces the admin key.
+//   - own.go lets a tenant's own integration take the place of the common one.
+//   - user.go ends the sessions of a deleted user.
 package registry

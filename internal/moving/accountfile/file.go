@@ -15,6 +15,11 @@
 // refresh tokens in unused columns, owner.go for fields of something else, expiry.go, scopes.go and
 // extracells.go. A check refuses only where the account would otherwise be wrong, and warns where it may be
 // right. [File.Summary] says what was understood.
+//
+// Where to look:
+//
+//   - fields.go finds the column of each field, and row.go turns a row into an account.
+//   - times.go and expiry.go read when a token expires.
 package accountfile
 
 import (

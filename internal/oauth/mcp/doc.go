@@ -14,5 +14,10 @@
 // Package oauth sends the requests, limits them, and decides which addresses may be reached.
 // Package registry stores and seals.
 //
+// Where to look:
+//
+//   - look.go asks an MCP server and its authorization server for their metadata.
+//   - mend.go replaces a client that the server has forgotten.
+//
 // DESIGN.md in this folder says which metadata are trusted, and why.
 package mcp

@@ -13,4 +13,11 @@
 // Where to look: dashboard.go lists the tables of routes. A page is a file in Go and one of the same
 // name in pages. words.go says in words what states and reasons mean, findings.go does so for
 // findings, and names.go puts names before ids. DESIGN.md has the reasons for this design.
+//
+// Further subjects:
+//
+//   - session.go signs in with an API key, and person.go at an identity provider.
+//   - visit.go calls the handlers of the HTTP API, and fields.go shows an error beside its form field.
+//   - selection.go starts work on all accounts that match.
+//   - start.go sets up a provider, and ways.go describes each way to connect.
 package dashboard

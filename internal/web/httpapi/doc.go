@@ -14,4 +14,11 @@
 // after their paths (operations.go: the cluster, probes, metrics). request.go has the steps
 // that all requests take, scope.go what a key may do, decode.go how a body is read,
 // problem.go how an error is answered.
+//
+// Further subjects:
+//
+//   - tokendetails.go tells a caller how to put the credential on a request.
+//   - offerlink.go puts a connect link into an error.
+//   - audit.go records who read or changed a token.
+//   - sessionkey.go has the short-lived keys of the web component.
 package httpapi
