@@ -28,6 +28,8 @@ type command struct {
 	// call is in place of run for a command that asks a node. It has the flags --addr and --key.
 	call func(ctx context.Context, in *input, api *client.Client) error
 	sub  []command
+	// heading is set if the command begins a section in the list of commands.
+	heading string
 }
 
 // isGroup reports whether the command only has others.
@@ -342,7 +344,13 @@ func (c command) helpGroup(b *strings.Builder, path string) {
 		fmt.Fprintf(b, "%s: %s\n\n", path, c.short)
 	}
 	fmt.Fprintf(b, "usage: %s COMMAND [flags] [arguments]\n\n", path)
-	for _, s := range c.sub {
+	for i, s := range c.sub {
+		if s.heading != "" {
+			if i > 0 {
+				b.WriteString("\n")
+			}
+			b.WriteString(s.heading + ":\n")
+		}
 		fmt.Fprintf(b, "  %-14s %s\n", s.name, s.short)
 	}
 	fmt.Fprintf(b, "\nRun %s COMMAND --help for details. Exit status: 0 success, 1 failure, 2 wrong usage.\n", path)

@@ -39,8 +39,10 @@ func commandsPage() string {
 	shared := flag.NewFlagSet("", flag.ContinueOnError)
 	new(connection).register(shared)
 	writeFlags(&b, shared)
-	b.WriteString("\n| command | what it does |\n|---|---|\n")
 	for _, c := range commands() {
+		if c.heading != "" {
+			fmt.Fprintf(&b, "\n**%s**\n\n| command | what it does |\n|---|---|\n", c.heading)
+		}
 		fmt.Fprintf(&b, "| [`%s`](#grantd-%[1]s) | %s |\n", c.name, sentence(c.short))
 	}
 	for _, c := range commands() {

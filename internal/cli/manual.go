@@ -54,6 +54,9 @@ func manualOfAll(b build, all []command) string {
 	m.line(`\fBgrantd\fP \fICOMMAND\fP [flags] [arguments]`)
 	m.section("COMMANDS")
 	for _, c := range all {
+		if c.heading != "" {
+			m.line(`.SS "` + c.heading + `"`)
+		}
 		m.item(`\fBgrantd\-`+escapeRoff(c.name)+`\fP(1)`, c.short)
 	}
 	m.section("ENVIRONMENT")
