@@ -10,6 +10,9 @@ import (
 	"golang.org/x/mod/module"
 )
 
+// release is the number in the file VERSION, which "make version" copies here.
+const release = "1.0.0"
+
 // build describes the binary.
 type build struct {
 	Version  string `json:"version"`
@@ -19,13 +22,10 @@ type build struct {
 	Go       string `json:"go"`
 }
 
-// buildOf returns what the Go linker has stored in the binary. A binary made by "go install ...@VERSION"
-// has only the version. A pseudo-version contains the revision and its time.
+// buildOf adds what the Go linker knows of the sources to the version, which does not depend on Git's
+// tags. After "go install ...@COMMIT", the revision and its time are only in the module's pseudo-version.
 func buildOf(info *debug.BuildInfo) build {
-	b := build{Version: info.Main.Version, Go: info.GoVersion}
-	if b.Version == "" {
-		b.Version = "(devel)"
-	}
+	b := build{Version: "v" + release, Go: info.GoVersion}
 	for _, s := range info.Settings {
 		switch s.Key {
 		case "vcs.revision":
@@ -36,8 +36,8 @@ func buildOf(info *debug.BuildInfo) build {
 			b.Modified = s.Value == "true"
 		}
 	}
-	if at, err := module.PseudoVersionTime(b.Version); err == nil && b.Revision == "" {
-		b.Revision, _ = module.PseudoVersionRev(b.Version)
+	if at, err := module.PseudoVersionTime(info.Main.Version); err == nil && b.Revision == "" {
+		b.Revision, _ = module.PseudoVersionRev(info.Main.Version)
 		b.Time = at.Format(time.RFC3339)
 	}
 	return b

@@ -6,16 +6,17 @@ import (
 	"testing"
 )
 
-func TestVersionTellsWhatTheLinkerWrote(t *testing.T) {
+func TestVersionIsTheReleaseWithTheLinkersRevision(t *testing.T) {
+	const current = "v" + release
 	got := buildOf(&debug.BuildInfo{GoVersion: "go1.26", Main: debug.Module{Version: "v1.2.3"}, Settings: []debug.BuildSetting{
 		{Key: "vcs.revision", Value: "abc"}, {Key: "vcs.time", Value: "2026-01-02T03:04:05Z"}, {Key: "vcs.modified", Value: "true"},
 	}})
-	if want := (build{Version: "v1.2.3", Revision: "abc", Modified: true, Time: "2026-01-02T03:04:05Z", Go: "go1.26"}); got != want {
+	if want := (build{Version: current, Revision: "abc", Modified: true, Time: "2026-01-02T03:04:05Z", Go: "go1.26"}); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 	installed := map[string]build{
-		"v1.2.3":                               {Version: "v1.2.3"},
-		"v1.2.4-0.20260102030405-0123456789ab": {Version: "v1.2.4-0.20260102030405-0123456789ab", Revision: "0123456789ab", Time: "2026-01-02T03:04:05Z"},
+		"v1.2.3":                               {Version: current},
+		"v1.2.4-0.20260102030405-0123456789ab": {Version: current, Revision: "0123456789ab", Time: "2026-01-02T03:04:05Z"},
 	}
 	for version, want := range installed {
 		if got := buildOf(&debug.BuildInfo{Main: debug.Module{Version: version}}); got != want {
@@ -25,7 +26,7 @@ func TestVersionTellsWhatTheLinkerWrote(t *testing.T) {
 	if rows := installed["v1.2.3"].rows(); len(rows) != 1 {
 		t.Errorf("of a tag, only the version is known, and this is printed: %q", rows)
 	}
-	if got := buildOf(&debug.BuildInfo{}); got.Version != "(devel)" {
+	if got := buildOf(&debug.BuildInfo{}); got.Version != current {
 		t.Errorf("got %+v", got)
 	}
 	for _, flag := range []string{"--version", "-version", "-v"} {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"debug/buildinfo"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -53,22 +54,32 @@ func (r *release) take(path string) (program, error) {
 	if err != nil {
 		return program{}, err
 	}
-	r.version, r.at = "0.0.0-pre", file.ModTime() // unless it says more
+	r.at = file.ModTime() // unless the program knows its commit
 	return p, nil
 }
 
-// describe learns version and time from the program for this machine, and has it write the manual pages
-// and completions.
-func (r *release) describe(p program) (err error) {
+// describe checks the version of the program for this machine, learns the time from it, and has it write
+// the manual pages and completions.
+func (r *release) describe(p program) error {
+	printed, err := output(nil, p.path, "version", "--json")
+	if err != nil {
+		return err
+	}
+	var built struct{ Version string }
+	if err := json.Unmarshal([]byte(printed), &built); err != nil {
+		return err
+	}
+	if built.Version != "v"+r.version {
+		return fmt.Errorf("the program is %s, but VERSION has %s; run make version, and build the program again", built.Version, r.version)
+	}
 	for _, s := range p.info.Settings {
 		if s.Key == "vcs.time" {
-			r.version = strings.TrimPrefix(p.info.Main.Version, "v")
 			if r.at, err = time.Parse(time.RFC3339, s.Value); err != nil {
 				return err
 			}
 		}
 	}
-	if r.version == "" {
+	if r.at.IsZero() {
 		return errors.New("go build did not find the commit; run this in a clone made by git clone, not in a folder made by git worktree")
 	}
 	if _, err := output(nil, p.path, "man", filepath.Join(r.pages, "man")); err != nil {

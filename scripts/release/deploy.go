@@ -5,23 +5,13 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 )
 
-// imageTag returns the tag of the release's images. A tag cannot have a plus sign.
-func (r *release) imageTag() string { return strings.ReplaceAll(r.version, "+", "-") }
-
-// chart writes the Helm chart, with the version of the release as its own and as that of its image.
+// chart writes the Helm chart.
 func (r *release) chart() error {
 	folder := filepath.Join(r.work, "chart")
-	versions := regexp.MustCompile(`(?m)^(#.*\n)*version: .*\nappVersion: .*$`)
-	if err := copyTree("deploy/helm", folder, func(name, text string) string {
-		if name != "Chart.yaml" {
-			return text
-		}
-		return versions.ReplaceAllLiteralString(text, "version: "+r.version+"\nappVersion: \""+r.imageTag()+`"`)
-	}); err != nil {
+	if err := copyTree("deploy/helm", folder, strings.NewReplacer()); err != nil {
 		return err
 	}
 	return r.packTree("grantd-"+r.version+".tgz", "grantd", folder)
@@ -32,25 +22,23 @@ func (r *release) chart() error {
 func (r *release) compose() error {
 	folder := filepath.Join(r.work, "deploy")
 	for _, name := range []string{"balancer", "compose"} {
-		if err := copyTree(filepath.Join("deploy", name), filepath.Join(folder, name), func(_, text string) string {
-			return strings.ReplaceAll(text, "grantd:latest", "grantd:"+r.imageTag())
-		}); err != nil {
+		if err := copyTree(filepath.Join("deploy", name), filepath.Join(folder, name), strings.NewReplacer("grantd:latest", "grantd:"+r.version)); err != nil {
 			return err
 		}
 	}
 	return r.packTree("grantd_"+r.version+"_compose.tar.gz", "deploy", folder)
 }
 
-// copyTree copies the files below a folder through edit, which also gets their names. It copies only
+// copyTree copies the files below a folder through edit. It copies only
 // files that Git tracks: the instructions for Compose have people make keys in that folder.
-func copyTree(from, to string, edit func(name, text string) string) error {
+func copyTree(from, to string, edit *strings.Replacer) error {
 	files, err := output(nil, "git", "-C", from, "ls-files")
 	if err != nil {
 		return err
 	}
 	for name := range strings.SplitSeq(files, "\n") {
 		text, failed := os.ReadFile(filepath.Join(from, name))
-		err = errors.Join(err, failed, write(filepath.Join(to, name), edit(name, string(text))))
+		err = errors.Join(err, failed, write(filepath.Join(to, name), edit.Replace(string(text))))
 	}
 	return err
 }

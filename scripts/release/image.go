@@ -68,7 +68,7 @@ func (r *release) images(programs []program) error {
 // files and the chart in a clone ask for. The library would write two tags in a random order, so the second
 // one is added to its manifest here.
 func (r *release) saveImage(path string, image v1.Image) error {
-	tag, err := name.NewTag("grantd:" + r.imageTag())
+	tag, err := name.NewTag("grantd:" + r.version)
 	if err != nil {
 		return err
 	}

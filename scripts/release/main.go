@@ -61,7 +61,11 @@ func run(out, maintainer string, platforms, languages []string, ready string) (e
 		return err
 	}
 	defer func() { _ = os.RemoveAll(work) }()
-	r := &release{out: out, maintainer: maintainer, work: work, pages: filepath.Join(work, "pages")}
+	version, err := os.ReadFile("VERSION")
+	if err != nil {
+		return err
+	}
+	r := &release{out: out, version: strings.TrimSpace(string(version)), maintainer: maintainer, work: work, pages: filepath.Join(work, "pages")}
 	if err := r.empty(); err != nil {
 		return err
 	}

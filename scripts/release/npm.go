@@ -10,7 +10,7 @@ import (
 
 const typeScriptClient = "client/typescript"
 
-// npm writes the tarball of the package @grantd/client, with the version of the release.
+// npm writes the tarball of the package @grantd/client.
 func (r *release) npm() error {
 	if _, err := os.Stat(filepath.Join(typeScriptClient, "node_modules")); err != nil {
 		return fmt.Errorf("the compiler is missing; run npm ci in %s: %w", typeScriptClient, err)
@@ -28,19 +28,18 @@ func (r *release) npm() error {
 			return err
 		}
 	}
-	version, _, _ := strings.Cut(r.version, "+") // npm drops the metadata of a build
-	manifest, err := npmManifest(version)
+	manifest, err := npmManifest()
 	if err != nil {
 		return err
 	}
 	if err := write(filepath.Join(folder, "package.json"), manifest); err != nil {
 		return err
 	}
-	return r.packTree("grantd-client-"+version+".tgz", "package", folder)
+	return r.packTree("grantd-client-"+r.version+".tgz", "package", folder)
 }
 
 // npmManifest returns package.json without what only the package's developers need.
-func npmManifest(version string) (string, error) {
+func npmManifest() (string, error) {
 	text, err := os.ReadFile(filepath.Join(typeScriptClient, "package.json"))
 	if err != nil {
 		return "", err
@@ -51,7 +50,6 @@ func npmManifest(version string) (string, error) {
 	}
 	delete(members, "scripts")
 	delete(members, "devDependencies")
-	members["version"] = fmt.Appendf(nil, "%q", version)
 	var manifest strings.Builder
 	encoder := json.NewEncoder(&manifest)
 	encoder.SetEscapeHTML(false)

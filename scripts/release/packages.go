@@ -12,7 +12,6 @@ import (
 	_ "github.com/goreleaser/nfpm/v2/deb"
 	"github.com/goreleaser/nfpm/v2/files"
 	_ "github.com/goreleaser/nfpm/v2/rpm"
-	"golang.org/x/mod/module"
 )
 
 // packages writes the packages of Linux distributions.
@@ -75,14 +74,9 @@ func (r *release) pack(p program, form string, scripts nfpm.Scripts) error {
 	return errors.Join(packager.Package(info, f), f.Close())
 }
 
-// apkVersion writes a version as apk reads it: 1.2.0-rc.1 is 1.2.0_rc1. A pseudo-version is a pre-release
-// with its time, in two numbers because apk counts in 32 bits.
+// apkVersion writes a version as apk reads it: 1.2.0-rc.1 is 1.2.0_rc1.
 func apkVersion(version string) string {
-	version, _, _ = strings.Cut(version, "+")
 	base, pre, early := strings.Cut(version, "-")
-	if at, err := module.PseudoVersionTime("v" + version); err == nil {
-		return base + at.Format("_pre20060102_p150405")
-	}
 	if early {
 		return base + "_" + strings.ReplaceAll(pre, ".", "")
 	}

@@ -13,8 +13,7 @@ import (
 // imageOfRelease returns the name of the release's image, with the tag of its version.
 func imageOfRelease(t *testing.T) string {
 	t.Helper()
-	version := strings.Split(filepath.Base(file(t, "grantd_*_images.tar")), "_")[1]
-	return "grantd:" + strings.ReplaceAll(version, "+", "-")
+	return "grantd:" + version(t)
 }
 
 func TestChartAsksForTheImageOfTheRelease(t *testing.T) {

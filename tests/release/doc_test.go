@@ -2,7 +2,7 @@
 // runs, install.sh downloads, and the Go command installs the module.
 //
 // The files are packed once, from a program that is built for the tests. With RELEASE=FOLDER, those in
-// FOLDER are tested: make release && RELEASE=$PWD/dist go test -v ./tests/release
+// FOLDER are tested: make release check-release
 package release
 
 import (

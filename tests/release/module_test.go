@@ -57,7 +57,7 @@ func TestModuleFromAProxy(t *testing.T) {
 	if os.Getenv("RELEASE") != "" {
 		var got struct{ Version, Revision, Time string }
 		must(t, json.Unmarshal([]byte(run(filepath.Join(bin, "grantd"), "version", "--json")), &got))
-		if got.Version != v.Version || got.Revision != "0123456789ab" || got.Time != at.Format(time.RFC3339) {
+		if got.Version != "v"+version(t) || got.Revision != "0123456789ab" || got.Time != at.Format(time.RFC3339) {
 			t.Errorf("grantd version: %+v", got)
 		}
 	}

@@ -1,0 +1,68 @@
+package release
+
+import (
+	"debug/buildinfo"
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/grantd/grantd/tests/process"
+)
+
+// version returns the number in the file VERSION.
+func version(t *testing.T) string {
+	t.Helper()
+	line, err := os.ReadFile("../../VERSION")
+	must(t, err)
+	return strings.TrimSpace(string(line))
+}
+
+func TestEveryFileHasTheVersionAndAChecksum(t *testing.T) {
+	t.Parallel()
+	check := exec.Command(process.Need(t, "sha256sum"), "--check", "--strict", "SHA256SUMS")
+	check.Dir, check.Env = folder(t), []string{"LC_ALL=C"}
+	checked := strings.Split(output(t, check), "\n")
+	all, err := os.ReadDir(folder(t))
+	must(t, err)
+	number, _, _ := strings.Cut(version(t), "-") // Each format spells a pre-release in its own way.
+	for _, f := range all {
+		name := f.Name()
+		if name == "SHA256SUMS" {
+			continue
+		}
+		if !slices.Contains(checked, name+": OK") {
+			t.Errorf("%s has no checksum", name)
+		}
+		if name != "install.sh" && !strings.Contains(name, number) {
+			t.Errorf("%s is not named after the version %s", name, number)
+		}
+	}
+}
+
+func TestBillOfMaterialsListsWhatIsInTheProgram(t *testing.T) {
+	t.Parallel()
+	type component struct{ Name, Version string }
+	var bill struct {
+		Metadata   struct{ Component component }
+		Components []component
+	}
+	text, err := os.ReadFile(file(t, "grantd_*_linux_ARCH.cdx.json"))
+	must(t, err)
+	must(t, json.Unmarshal(text, &bill))
+	if got, want := bill.Metadata.Component, (component{modulePath, "v" + version(t)}); got != want {
+		t.Errorf("the bill describes %v, want %v", got, want)
+	}
+	dir := t.TempDir()
+	output(t, exec.Command("tar", "-C", dir, "-xzf", file(t, "grantd_*_linux_ARCH.tar.gz"), "grantd"))
+	program, err := buildinfo.ReadFile(filepath.Join(dir, "grantd"))
+	must(t, err)
+	for _, m := range program.Deps {
+		if !slices.Contains(bill.Components, component{m.Path, m.Version}) {
+			t.Errorf("the bill lacks %s %s", m.Path, m.Version)
+		}
+	}
+}
