@@ -8,6 +8,7 @@ SHELL := bash
 
 GO          ?= go
 GOLANGCI    := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
+ACTIONLINT  := github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.9.0
 
 PKG      ?= ./...
@@ -21,6 +22,9 @@ FAULT    ?= .*
 
 # Go programs besides grantd. They are modules of their own, since grantd needs none of their packages.
 GO_MODULES := tests/servers/go tests/released/programs tests/released/apidiff scripts/release
+
+# Every module of the repository, the main one first.
+ALL_MODULES = . $(dir $(shell git ls-files '*/go.mod'))
 
 # Debian has nginx and others in sbin, where the PATH of an ordinary user does not look, and
 # scripts/setup puts Kubernetes into bin.
@@ -36,12 +40,21 @@ help: ## list the targets
 build: ## build bin/grantd
 	$(GO) build -o bin/grantd ./cmd/grantd
 
+.PHONY: version
+version: ## copy the number in VERSION to the program, the clients, the chart and openapi.json
+	$(GO) run ./scripts/version
+
 .PHONY: release
 release: ## write programs, packages and container images to dist
 	@scripts/setup python
 	npm ci --prefix client/typescript
 	$(GO) -C scripts/release build -o $(CURDIR)/bin/release .
+	$(GO) mod verify
 	bin/release
+
+.PHONY: check-release
+check-release: ## as root: install and use the files in dist; needs make deps and lintian
+	RELEASE=$(CURDIR)/dist TEST_PROGRAMS=all $(GO) test -trimpath -count 1 -timeout 30m -v ./tests/release
 
 # The build cache then serves every clone, and programs lack only what debuggers need.
 TEST_GOFLAGS := -trimpath -ldflags=-w $(GOFLAGS)
@@ -102,7 +115,7 @@ deps: ## install what make test-all needs
 	@for m in $(filter tests/%,$(GO_MODULES)); do $(GO) -C $$m list -export ./... >/dev/null; done
 
 .PHONY: lint
-lint: format golangci vuln ## check the sources, also for known vulnerabilities
+lint: format golangci workflows tidy-check vuln ## check the sources, also for known vulnerabilities
 
 .PHONY: format
 format:
@@ -116,12 +129,17 @@ golangci:
 	bin/golangci-lint run $(PKG)
 	@for m in $(GO_MODULES); do (cd $$m && $(CURDIR)/bin/golangci-lint run ./...); done
 
-# Exit status 3 of govulncheck means that it found something.
+.PHONY: workflows
+workflows:
+	@GOBIN=$(CURDIR)/bin $(GO) install $(ACTIONLINT)
+	bin/actionlint
+
+# A developer may be offline. With CI set, a database that cannot be reached is a failure.
 .PHONY: vuln
 vuln: ## look for known vulnerabilities that the code can reach
 	@GOBIN=$(CURDIR)/bin $(GO) install $(GOVULNCHECK)
 	@status=0; report=$$(bin/govulncheck $(PKG) 2>&1) || status=$$?; \
-	if [[ $$status != 0 && $$report == *'fetching vulnerabilities'* ]]; then \
+	if [[ -z $${CI:-} && $$status != 0 && $$report == *'fetching vulnerabilities'* ]]; then \
 		echo 'govulncheck: skipped, its database cannot be reached from here'; \
 	else printf '%s\n' "$$report"; exit $$status; fi
 
@@ -138,11 +156,13 @@ fuzz: ## run every fuzz test for FUZZTIME; PKG=./wire
 		done; \
 	done
 
+.PHONY: tidy
+tidy: ## make every go.mod and go.sum hold exactly what is needed
+	@for m in $(ALL_MODULES); do $(GO) -C $$m mod tidy; done
+
 .PHONY: tidy-check
-tidy-check: ## check that go.mod and go.sum hold what is needed, unchanged
-	$(GO) mod tidy -diff
-	@for m in $(GO_MODULES); do $(GO) -C $$m mod tidy -diff; done
-	$(GO) mod verify
+tidy-check: ## check that make tidy would change nothing
+	@for m in $(ALL_MODULES); do $(GO) -C $$m mod tidy -diff || { echo "in $$m; run make tidy" >&2; exit 1; }; done
 
 .PHONY: clean
 clean: ## remove what was built and fetched

@@ -51,7 +51,7 @@ var suites = []*suite{
 			"tests/cluster:TestNoRequestFailsWhenNodesAreStopped", "tests/manual:TestEveryCommandInTheREADMEWorks",
 		},
 	},
-	{name: "lint", about: "gofmt and golangci-lint", command: "make --no-print-directory format golangci"},
+	{name: "lint", about: "gofmt, golangci-lint, actionlint and go mod tidy", command: "make --no-print-directory format golangci workflows tidy-check"},
 	{
 		name: "race", about: "the short tests of concurrent code, with the race detector", repeats: []string{"packages", "simulations"},
 		env:   append([]string{"GORACE=atexit_sleep_ms=0"}, lessGarbageCollection...), // Otherwise each process sleeps for a second at its end.
