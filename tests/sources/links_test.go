@@ -18,7 +18,7 @@ var link = regexp.MustCompile(`\]\(([^)\s:]+)\)(?:: ` + "`([A-Za-z]+)`" + `)?`)
 // TestLinksInTheDocumentsLeadSomewhere also checks names that follow a link to a Go file,
 // as in docs/decisions/irreversible-steps.md.
 func TestLinksInTheDocumentsLeadSomewhere(t *testing.T) {
-	names := []string{"README.md", "CONTRIBUTING.md", "tests/README.md"}
+	names := []string{"README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", "tests/README.md"}
 	for _, pattern := range []string{"docs/*.md", "docs/*/*.md", "*/DESIGN.md", "*/*/DESIGN.md", "*/*/*/DESIGN.md"} {
 		files, err := fs.Glob(os.DirFS("../.."), pattern)
 		if err != nil {
@@ -63,9 +63,15 @@ func read(t *testing.T, name string) string {
 
 var notInAnchors = regexp.MustCompile(`[^\p{L}\p{N}_ -]`)
 
+// explicitAnchor matches the tag that keeps the address of a renamed heading.
+var explicitAnchor = regexp.MustCompile(`<a (?:id|name)="([^"]+)">`)
+
 // headings returns the anchors of a Markdown document.
 func headings(document string) (anchors []string) {
 	for line := range strings.Lines(document) {
+		for _, m := range explicitAnchor.FindAllStringSubmatch(line, -1) {
+			anchors = append(anchors, m[1])
+		}
 		if text := strings.TrimLeft(line, "#"); text != line && strings.HasPrefix(text, " ") {
 			text = notInAnchors.ReplaceAllString(strings.ToLower(strings.TrimSpace(text)), "")
 			anchors = append(anchors, strings.ReplaceAll(text, " ", "-"))

@@ -14,7 +14,7 @@ More words.
 
 Read these first.
 
-- [Install](install.md): Install it.
+- [Install](operate/install.md): Install it.
 - [Changelog](../CHANGELOG.md): What has changed.
 - [Decisions](decisions/README.md#list)
 

@@ -276,7 +276,7 @@ func (w *World) New(reg prometheus.Registerer) http.Handler {
 		},
 		Metrics: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "# metrics\n") }),
 		Ready:   func(context.Context) error { return w.NotReady },
-	}, httpapi.Options{Manual: fstest.MapFS{"README.md": {Data: []byte("# Manual\n")}}, Logger: slog.New(httpapi.LogHandler(slog.NewJSONHandler(w.Log, &slog.HandlerOptions{Level: slog.LevelDebug}))), Registerer: reg, Tracer: w.Tracer})
+	}, httpapi.Options{Manual: fstest.MapFS{"README.md": {Data: []byte("# Manual\n")}, "operate/backup.md": {Data: []byte("# Backups\n")}}, Logger: slog.New(httpapi.LogHandler(slog.NewJSONHandler(w.Log, &slog.HandlerOptions{Level: slog.LevelDebug}))), Registerer: reg, Tracer: w.Tracer})
 }
 
 // Call sends a request and returns its answer.
