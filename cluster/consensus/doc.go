@@ -35,7 +35,7 @@
 //     succession.go makes a new leader wait for the leases of its predecessor.
 //   - promises.go and recover.go keep a node with a restored disk from voting until it has caught up.
 //   - idle.go lets groups without work become idle.
-//   - retention.go decides how long logs are kept, and snapshots.go how many snapshots are sent at once.
+//   - retention.go and earlytrim.go decide how long logs are kept, and snapshots.go how many snapshots are sent at once.
 //
 // DESIGN.md in this folder explains the decisions.
 package consensus

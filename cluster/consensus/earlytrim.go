@@ -50,16 +50,24 @@ func (t *earlyTrimmer) servers() []raft.Server {
 	return m.servers
 }
 
-// extensions returns what the entry of a proposal carries besides its batch.
+// matching is a transport that knows up to which entry raft has finished replicating to a node. Without it, only a
+// single member trims early.
+type matching interface {
+	Matched(node string, term uint64) uint64
+}
+
+// extensions returns what the entry of a proposal carries besides its batch. The meta group writes too little to
+// gain from a short log.
 func (g *Group) extensions(p *proposal) []byte {
 	stored, _ := g.Progress()
 	servers := g.trimmer.servers()
-	if len(servers) < 2 {
+	wires, ok := g.wires.(matching)
+	if !ok || len(servers) < 2 || g.id == MetaGroup {
 		return p.tag[:]
 	}
 	for _, s := range servers {
 		if node := string(s.ID); node != g.node {
-			stored = min(stored, g.grants.storedBy(node, g.pending.leading()))
+			stored = min(stored, wires.Matched(node, g.pending.leading()))
 		}
 	}
 	return binary.AppendUvarint(p.tag[:], stored)

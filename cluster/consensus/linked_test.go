@@ -146,6 +146,7 @@ type linkTransport interface {
 	answering
 	guarded
 	idling
+	matching
 	storing
 }
 

@@ -95,16 +95,6 @@ func (r *readGrants) answered(node string, term, index uint64) {
 	}
 }
 
-// storedBy returns the newest entry that a node has said in a term to have stored, or 0.
-func (r *readGrants) storedBy(node string, term uint64) uint64 {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if f := r.followers[node]; f != nil && f.term == term {
-		return f.stored
-	}
-	return 0
-}
-
 // follows reports whether a node has answered this one in a term, or in a later one.
 func (r *readGrants) follows(node string, term uint64) bool {
 	r.mu.Lock()

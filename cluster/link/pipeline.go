@@ -173,6 +173,9 @@ func (a *appending) answered(err error) {
 	}
 	select {
 	case p.answers <- a:
+		if !last && len(p.answers) == 0 { // Raft was waiting for it.
+			p.t.matches.note(p.node, a.req, a.resp)
+		}
 	default:
 		last = true // raft does not read
 	}

@@ -39,6 +39,7 @@ type transport struct {
 	judge     atomic.Pointer[func(cmd any) error]
 	idle      atomic.Pointer[idleness] // nil unless this node leads the group and the group is idle
 	ends      logEnds
+	matches   matches
 }
 
 // Transport opens a group, whose streams are accepted from then on. Addresses of raft
@@ -139,6 +140,7 @@ func (t *transport) AppendEntries(id raft.ServerID, target raft.ServerAddress, a
 	}
 	sent, err := t.ask(l, args, resp, beat)
 	if err == nil {
+		t.matches.note(string(target), args, resp)
 		t.heard(string(target), args, resp, sent)
 	}
 	return err
