@@ -16,7 +16,8 @@
 // (cluster/consensus) and seal secrets (envelope). This package imports none of them.
 //
 // Where to look: keys.go lists every key. batch.go is an entry of a log; change.go and
-// deliverywrite.go make entries, and apply.go applies them. Reads are in files named
+// deliverywrite.go make entries, and apply.go applies them. patch.go and deferred.go
+// keep a refresh from writing what has not changed. Reads are in files named
 // after what they return.
 //
 // DESIGN.md in this folder explains the keys, the syncs and the trade-offs.

@@ -262,7 +262,7 @@ type AnswerQuirks struct {
 	// How the provider's API reports errors, for an API that does not use status 401 in the usual way. The members
 	// `refused`, `forbidden`, `limited`, `unavailable` and `misconfigured` are lists. Each element is an error
 	// code, or an HTTP status written as `http_440`. These lists never apply to the token endpoint. The codes in the
-	// entry's `terminal_errors` count as `refused` too. The manual's page on refusals
+	// entry's `terminal_errors` count as `refused` too. The manual's page on the catalogue
 	// says which other fields apply to the API.
 	APIErrors *APIErrors `field:"api_errors" topic:"errors"`
 

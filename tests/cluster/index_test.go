@@ -47,6 +47,7 @@ func TestAccountsAreFoundByFactsAcrossVersions(t *testing.T) {
 	wantTeam("T2", accounts)
 
 	for _, n := range m.nodes {
+		m.prepareDowngrade(n)
 		m.replace(n, thirdRelease.program(t), feature.ThirdRelease)
 	}
 	setTeam("T3")

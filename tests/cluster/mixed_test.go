@@ -68,6 +68,8 @@ func TestEveryRecordSurvivesMixedVersions(t *testing.T) {
 			m.writeAll("upgraded", feature.Current(), "")
 			m.readAll(feature.Current())
 
+			m.prepareDowngrade(n3)
+
 			// The cluster remembers that a node was upgraded.
 			m.takeDown(n3)
 			m.writeAll("remembered", feature.Current(), "")

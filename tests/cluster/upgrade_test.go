@@ -70,9 +70,26 @@ func upgradeOneByOne(t *testing.T, from release) {
 	l.quiet.Store(false)
 	c.refreshAll(accounts)
 	change(c.nodes[2], now)
-	change(c.nodes[2], before) // back to the previous version
+	c.refreshAll(accounts) // with patches
+	c.prepareDowngrade(c.nodes[2])
+	change(c.nodes[2], before)
 	c.refreshAll(accounts)
 	change(c.nodes[2], now)
 	l.check()
 	c.checkGrants(t, accounts)
+}
+
+// prepareDowngrade takes the manual's steps before a node goes back to a release without patches.
+func (c *cluster) prepareDowngrade(goesBack *node) {
+	c.t.Helper()
+	for _, n := range c.nodes {
+		n.stop()
+		usual := n.Env
+		n.Env = append(n.Env, "GRANTD_CLUSTER_ALLOW_DOWNGRADE=true")
+		n.start()
+		if n == goesBack {
+			n.Env = usual
+		}
+		c.settled()
+	}
 }

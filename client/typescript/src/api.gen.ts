@@ -638,7 +638,7 @@ export type CatalogueOverrides = {
   ok_value?: (string | null)
   /** The class of failure for each HTTP status that the provider uses in an unusual way, as in `"403": transient`. A standard error code in the answer takes precedence, and an answer that is a web page never counts as `terminal`. */
   error_statuses?: (Record<string, ("terminal" | "transient" | "misconfigured" | "unrecognised")> | null)
-  /** How the provider's API reports errors, for an API that does not use status 401 in the usual way. The members `refused`, `forbidden`, `limited`, `unavailable` and `misconfigured` are lists. Each element is an error code, or an HTTP status written as `http_440`. These lists never apply to the token endpoint. The codes in the entry's `terminal_errors` count as `refused` too. The manual's page on refusals says which other fields apply to the API. */
+  /** How the provider's API reports errors, for an API that does not use status 401 in the usual way. The members `refused`, `forbidden`, `limited`, `unavailable` and `misconfigured` are lists. Each element is an error code, or an HTTP status written as `http_440`. These lists never apply to the token endpoint. The codes in the entry's `terminal_errors` count as `refused` too. The manual's page on the catalogue says which other fields apply to the API. */
   api_errors?: ({
     /** The path of the error code in the API's answers. In XML, it is the name of the element. Default: `error_field`. grantd also looks at common members such as `error`, `code` and `type`. */
     code_field?: string
@@ -2303,7 +2303,7 @@ export type Provider = {
   ok_value?: string
   /** The class of failure for each HTTP status that the provider uses in an unusual way, as in `"403": transient`. A standard error code in the answer takes precedence, and an answer that is a web page never counts as `terminal`. */
   error_statuses?: Record<string, ("terminal" | "transient" | "misconfigured" | "unrecognised")>
-  /** How the provider's API reports errors, for an API that does not use status 401 in the usual way. The members `refused`, `forbidden`, `limited`, `unavailable` and `misconfigured` are lists. Each element is an error code, or an HTTP status written as `http_440`. These lists never apply to the token endpoint. The codes in the entry's `terminal_errors` count as `refused` too. The manual's page on refusals says which other fields apply to the API. */
+  /** How the provider's API reports errors, for an API that does not use status 401 in the usual way. The members `refused`, `forbidden`, `limited`, `unavailable` and `misconfigured` are lists. Each element is an error code, or an HTTP status written as `http_440`. These lists never apply to the token endpoint. The codes in the entry's `terminal_errors` count as `refused` too. The manual's page on the catalogue says which other fields apply to the API. */
   api_errors?: {
     /** The path of the error code in the API's answers. In XML, it is the name of the element. Default: `error_field`. grantd also looks at common members such as `error`, `code` and `type`. */
     code_field?: string

@@ -87,7 +87,7 @@ func generate(root string) (map[string][]byte, error) {
 		"internal/catalog/fields_gen.go":        catalogSource,
 		"wire/provider_gen.go":                  wireSource,
 		"internal/catalog/provider.schema.json": editorSchema,
-		"docs/generated/catalogue-fields.md":              referencePage,
+		"docs/generated/catalogue-fields.md":    referencePage,
 		openAPIFile:                             func(fields []*field) ([]byte, error) { return updateOpenAPI(document, fields) },
 	} {
 		if files[name], err = write(fields); err != nil {
