@@ -199,7 +199,7 @@ func (ap *applier) keep(b *Batch) error {
 func keepFields(puts []Put, key, old []byte) {
 	for i := range puts {
 		if p := &puts[i]; p.keepsFields() && bytes.Equal(p.Key, key) {
-			p.Value, p.Keep = p.over(old), 0
+			p.Value = p.over(old)
 		}
 	}
 }
@@ -270,7 +270,7 @@ func (ap *applier) write(index uint64, b *Batch) error {
 		ap.delete(k)
 	}
 	for _, p := range b.Puts {
-		ap.put(index, p.Key, p.Value)
+		ap.put(index, p)
 		if id, ok := grantIn(p.Key); ok {
 			ap.granted = append(ap.granted, id)
 		}
@@ -282,7 +282,7 @@ func (ap *applier) writeLists(index uint64, appends []Append) error {
 	for _, a := range appends {
 		b := ap.list(a.Prefix).bounds
 		b.Last++
-		ap.put(index, appendNumber(a.Prefix, b.Last), a.Value)
+		ap.put(index, Put{Key: appendNumber(a.Prefix, b.Last), Value: a.Value})
 		if a.Keep == 0 {
 			continue
 		}
@@ -301,14 +301,14 @@ func (ap *applier) writeLists(index uint64, appends []Append) error {
 		if err != nil {
 			return err
 		}
-		ap.put(index, l.prefix, v)
+		ap.put(index, Put{Key: l.prefix, Value: v})
 	}
 	return nil
 }
 
-func (ap *applier) put(index uint64, key, value []byte) {
-	stored := append(binary.BigEndian.AppendUint64(make([]byte, 0, revLen+len(value)), index), value...)
-	ap.writes.set(string(key), write{stored: stored, claimed: isAccount(key) && hasClaim(value)})
+func (ap *applier) put(index uint64, p Put) {
+	stored := append(binary.BigEndian.AppendUint64(make([]byte, 0, revLen+len(p.Value)), index), p.Value...)
+	ap.writes.set(string(p.Key), write{stored: stored, claimed: p.Keep != 0 && isAccount(p.Key) && hasClaim(p.Value)})
 }
 
 func (ap *applier) delete(key []byte) { ap.writes.set(string(key), write{}) }

@@ -97,7 +97,7 @@ func roundBatch(i uint64) Batch {
 		a.Claim = &model.Claim{Generation: i}
 	}
 	return Batch{
-		Puts:    []Put{{Key: accountKey(a.Ref), Value: encodeAccount(&a)}, put("newest", fmt.Sprint(i)), put(fmt.Sprintf("k%04d", i%20), fmt.Sprintf("%0*d", 300+300*(i%2), i))},
+		Puts:    []Put{{Key: accountKey(a.Ref), Value: encodeAccount(&a), Keep: fieldSetOf(fieldUser)}, put("newest", fmt.Sprint(i)), put(fmt.Sprintf("k%04d", i%20), fmt.Sprintf("%0*d", 300+300*(i%2), i))},
 		Appends: []Append{{Prefix: []byte("l"), Value: []byte("x"), Keep: 5}},
 	}
 }

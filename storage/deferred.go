@@ -14,7 +14,8 @@ import (
 const maxDeferredBytes = 1 << 20
 
 // deferredWrites has the writes of the newest applied entries while a record among them has a claim. The claim's
-// outcome replaces that record a moment later, so Pebble gets only the outcome.
+// outcome replaces that record a moment later, so Pebble gets only the outcome. Only patches are deferred, because
+// only groups with several replicas have them: a single replica needs its second copy in case of damage.
 //
 // The applied record is deferred with them. So Pebble always has the whole state of some entry, and the log has
 // the entries after it. A read of one key looks here first. Everything else calls [Group.WriteDeferred].

@@ -19,12 +19,23 @@ func claimed(r model.Ref) model.Account {
 	return a
 }
 
+// patch is [rewrite] with an entry that has only the changed fields.
+func patch(t *testing.T, g *Group, index uint64, after model.Account) {
+	t.Helper()
+	c := model.Change{Ref: after.Ref, After: after}
+	if before, rev, err := g.Account(after.Ref); err == nil {
+		c.Before, c.Expect = &before, rev
+	}
+	batch, err := EncodePatch(c)
+	must(t, errors.Join(err, applyBytes(t, g, index, batch).Err))
+}
+
 func TestOnlyAClaimDefersWrites(t *testing.T) {
 	g, index := openMem(t).Group(1), uint64(0)
 	deferred := func(a model.Account) uint64 {
 		t.Helper()
 		index++
-		rewrite(t, g, index, a)
+		patch(t, g, index, a)
 		stored, err := g.readApplied()
 		must(t, err)
 		return index - stored.Index
@@ -51,6 +62,10 @@ func TestOnlyAClaimDefersWrites(t *testing.T) {
 		if got := deferred(step.after); got != step.want {
 			t.Errorf("after %s, %d entries are deferred, want %d", step.name, got, step.want)
 		}
+	}
+	index++
+	if rewrite(t, g, index, claimed(ref(1))); g.deferred.first.Load() != 0 {
+		t.Error("the claim of a single replica is deferred")
 	}
 	for i := range accounts {
 		if n := deferred(claimed(ref(i))); n*4000 > maxDeferredBytes {
@@ -91,10 +106,10 @@ func TestEveryReaderSeesDeferredWrites(t *testing.T) {
 		db, err := Open("data", Options{FS: fs})
 		must(t, err)
 		g := db.Group(1)
-		rewrite(t, g, 1, account(r, t0))
+		patch(t, g, 1, account(r, t0))
 		_, err = g.SharedAccount(r)
 		must(t, err)
-		rewrite(t, g, 2, claimed(r))
+		patch(t, g, 2, claimed(r))
 		before, err := sees(g)
 		must(t, errors.Join(err, db.Close()))
 		if after, err := stored(openOn(t, fs).Group(1)); !before || !after {
@@ -113,8 +128,8 @@ func TestDeferredWritesEndWithTheirState(t *testing.T) {
 		},
 	} {
 		g, r := openMem(t).Group(1), ref(999)
-		rewrite(t, g, 1, account(r, t0))
-		rewrite(t, g, 2, claimed(r))
+		patch(t, g, 1, account(r, t0))
+		patch(t, g, 2, claimed(r))
 		must(t, errors.Join(replace(g), g.WriteDeferred()))
 		if _, _, err := g.Account(r); !errors.Is(err, ErrNotFound) {
 			t.Errorf("the account of a state that was %s: %v", name, err)
@@ -124,7 +139,7 @@ func TestDeferredWritesEndWithTheirState(t *testing.T) {
 
 func TestNoReadGoesBackWhileWritesAreDeferred(t *testing.T) {
 	g, r := openMem(t).Group(1), ref(1)
-	rewrite(t, g, 1, account(r, t0))
+	patch(t, g, 1, account(r, t0))
 	var done atomic.Bool
 	var readers sync.WaitGroup
 	defer readers.Wait()
@@ -144,7 +159,27 @@ func TestNoReadGoesBackWhileWritesAreDeferred(t *testing.T) {
 		})
 	}
 	for index := uint64(2); index < 1000; index += 2 {
-		rewrite(t, g, index, claimed(r))
-		rewrite(t, g, index+1, account(r, t0))
+		patch(t, g, index, claimed(r))
+		patch(t, g, index+1, account(r, t0))
+	}
+}
+
+func TestSalvageNamesTheAccountOfALostClaim(t *testing.T) {
+	for lost, want := range map[uint64]int{0: 0, 2: 1} {
+		fs, r := vfs.NewMem(), ref(1)
+		db, err := Open("data", Options{FS: fs})
+		must(t, err)
+		records := []model.Account{account(r, t0), claimed(r), account(r, t0.Add(time.Hour))}
+		patch(t, db.Group(1), 1, records[0])
+		for i := uint64(1); i < 3; i++ {
+			batch, err := EncodePatch(model.Change{Ref: r, Expect: i, Before: &records[i-1], After: records[i]})
+			must(t, errors.Join(err, openLog(t, db, 1).Append([]Entry{{Index: i + 1, Term: 1, Data: batch}})))
+		}
+		must(t, errors.Join(db.pdb.Delete(logKey(1, lost), nil), db.Close()))
+		done, err := Salvage(t.Context(), "data", Options{FS: fs}, openMem(t))
+		must(t, err)
+		if got := done.of(1).Outdated; len(got) != want {
+			t.Errorf("without entry %d, %v are outdated", lost, got)
+		}
 	}
 }

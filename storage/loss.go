@@ -44,7 +44,7 @@ func (db *DB) Loss() *Loss { return db.loss }
 
 // SettleLoss syncs all writes, and then records that the loss was dealt with.
 func (db *DB) SettleLoss() error {
-	if err := db.pdb.LogData(nil, pebble.Sync); err != nil {
+	if err := errors.Join(db.writeDeferred(), db.pdb.LogData(nil, pebble.Sync)); err != nil {
 		return err
 	}
 	for _, num := range db.loss.logs {

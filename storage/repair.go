@@ -33,7 +33,7 @@ func (s *salvager) repair(g *Group) error {
 	if err := errors.Join(g.repairOutbox(), g.repairDeliveries()); err != nil {
 		return err
 	}
-	if _, err := g.Apply(later); err != nil {
+	if err := s.applyLater(g, later); err != nil {
 		return err
 	}
 	if err := errors.Join(g.WriteDeferred(), s.noteLostKeys(g)); err != nil {
@@ -43,6 +43,28 @@ func (s *salvager) repair(g *Group) error {
 		return err
 	}
 	return g.Recount(nil)
+}
+
+// applyLater applies the entries that follow the state. If one of them expects a newer record than there is, the
+// entry that wrote that record is lost, and the account is outdated.
+func (s *salvager) applyLater(g *Group, later []Command) error {
+	results, err := g.Apply(later)
+	for i, r := range results {
+		if !r.Conflict {
+			continue
+		}
+		b, _ := DecodeBatch(later[i].Batch) // Apply has decoded it
+		for _, c := range b.Checks {
+			if _, rev, err := g.Get(c.Key); err != nil || rev >= c.Revision || !isAccount(c.Key) {
+				continue
+			}
+			ref, _ := parseRef(c.Key[1:]) // it has a separator
+			if f := s.done.of(g.id); !slices.Contains(f.Outdated, ref) {
+				f.Outdated = append(f.Outdated, ref)
+			}
+		}
+	}
+	return err
 }
 
 // repairPosition raises the applied index to the newest revision, and makes the counts invalid.

@@ -14,7 +14,7 @@ type writeSet struct {
 	ranges []KeyRange // deleted before the keys are written
 	keys   map[string]write
 	bytes  int // of the keys and their values
-	claims int // how many of the values are records with a claim
+	claims int // how many of the values are patched records with a claim
 }
 
 // write is what a key is set to.

@@ -226,7 +226,7 @@ type Put struct {
 	// numbers are kept. The proposer gives the highest number that it knows.
 	KeepAbove uint32 `protobuf:"varint,3,opt,name=keep_above,json=keepAbove,proto3" json:"keep_above,omitempty"`
 	// Further fields of the old value that are kept: the lowest bit stands for
-	// field 1. Only nodes of feature level 5 and above can apply such a patch.
+	// field 1. Only nodes of feature level 6 and above can apply such a patch.
 	Keep          uint64 `protobuf:"varint,4,opt,name=keep,proto3" json:"keep,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
