@@ -92,5 +92,17 @@ func TestLogsKeepOnlyWhatAMemberLacks(t *testing.T) {
 		checkCaughtUp(t, leader, c.group(away, 0))
 		write()
 		checkShort()
+
+		replica := c.group(away, 0)
+		term, _ := leader.IsLeader()
+		for range 2 {
+			if replica.snaps.refuse(last, term) == nil {
+				t.Error("a delayed snapshot may undo entries that the log no longer has")
+			}
+		}
+		_ = replica.snaps.refuse(last, term+1)
+		if err := replica.snaps.refuse(last, term+1); err != nil {
+			t.Errorf("the leader of a recovered group cannot send its state: %v", err)
+		}
 	})
 }

@@ -237,7 +237,8 @@ func (s *snapshots) seal(sealed bool) {
 // refuse returns the reason why a state is not accepted. A state that is older than the
 // one of this node may have been delayed, and would undo later commits. But if another
 // one comes and no entries in between, the leader cannot continue without sending it.
-func (s *snapshots) refuse(index uint64) error {
+// A delayed state is never accepted if the log cannot bring those commits back.
+func (s *snapshots) refuse(index, term uint64) error {
 	a, err := s.state.Applied()
 	if err != nil {
 		return err
@@ -246,7 +247,8 @@ func (s *snapshots) refuse(index uint64) error {
 	if err != nil {
 		return err
 	}
-	if last := log.LastIndex(); (index < a.Index || index == a.Index && index < last) && !s.late.Swap(true) {
+	erases := index < a.Index && term <= a.Term && log.FirstIndex() > index+1
+	if last := log.LastIndex(); erases || (index < a.Index || index == a.Index && index < last) && !s.late.Swap(true) {
 		return fmt.Errorf("consensus: the state ends at entry %d; this node has applied entry %d, and has them up to %d", index, a.Index, max(a.Index, last))
 	}
 	return nil
@@ -265,7 +267,7 @@ func (k *sink) ID() string { return k.meta.ID }
 // Write spools a part of the snapshot.
 func (k *sink) Write(p []byte) (int, error) {
 	if k.file == nil {
-		if err := k.store.refuse(k.meta.Index); err != nil {
+		if err := k.store.refuse(k.meta.Index, k.meta.Term); err != nil {
 			return 0, err
 		}
 		f, err := k.store.spool.create()
