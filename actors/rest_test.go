@@ -188,3 +188,41 @@ func TestRestingAccountsOfAStaleCopyAreHeld(t *testing.T) {
 		})
 	}
 }
+
+// A day is two minutes here, because raft's timers make a year of virtual time take hours.
+func TestAYearOfRestWithRestartsLosesNoGrant(t *testing.T) {
+	const day = 2 * time.Minute
+	months := 12
+	if testing.Short() {
+		months = 1
+	}
+	bubble(t, func(t *testing.T, r *rig) {
+		r.ints.edit(func(in *registry.Integration) {
+			in.Entry.RestAfter, in.Entry.RefreshTokenIdle, in.Entry.RefreshRotation = day, 2*day, catalog.Rotating
+		})
+		r.faults.set(func(f *faults) { f.told = func(_ model.TokenRequest, g *model.Grant) { g.ExpiresIn = day / 24 } })
+		refs := r.customers(3, 1, nil)
+		var lastUse sync.Map
+		r.refuse(func(req model.TokenRequest) *model.Failure {
+			grant, _, _ := r.provider.GrantOf(model.RefreshTokenOf(req.Credential))
+			if last, ok := lastUse.Swap(grant, time.Now()); ok && time.Since(last.(time.Time)) > 2*day {
+				return &model.Failure{Class: model.Terminal, Code: "invalid_grant", Sent: true}
+			}
+			return nil
+		})
+		r.refreshAll(refs)
+		for range months {
+			time.Sleep(30 * day)
+			r.stop()
+			time.Sleep(day / 2)
+			r.start()
+		}
+		for _, ref := range refs {
+			if a := r.get(ref); !a.Resting || a.Generation > uint64(60+45*months) {
+				t.Errorf("the account has not rested: %+v", a)
+			}
+		}
+		r.wantAllWork(refs)
+		r.kept()
+	})
+}
