@@ -19,7 +19,7 @@ const (
 	ThirdRelease  Level = 3 // commit 3514e79
 	FourthRelease Level = 4 // commit da631096
 	FifthRelease  Level = 4 // commit c71a64d, which added no stored form
-	SixthRelease  Level = 5
+	SixthRelease  Level = 6 // 1.0.0; only unreleased builds had level 5
 )
 
 // Patches is the level whose nodes can apply a log entry that has only the changed fields of a record. It has no

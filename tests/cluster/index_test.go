@@ -46,8 +46,8 @@ func TestAccountsAreFoundByFactsAcrossVersions(t *testing.T) {
 	wantTeam("T1", 0)
 	wantTeam("T2", accounts)
 
+	m.prepareDowngrade(m.nodes...)
 	for _, n := range m.nodes {
-		m.prepareDowngrade(n)
 		m.replace(n, thirdRelease.program(t), feature.ThirdRelease)
 	}
 	setTeam("T3")

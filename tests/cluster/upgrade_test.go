@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -79,15 +80,15 @@ func upgradeOneByOne(t *testing.T, from release) {
 	c.checkGrants(t, accounts)
 }
 
-// prepareDowngrade takes the manual's steps before a node goes back to a release without patches.
-func (c *cluster) prepareDowngrade(goesBack *node) {
+// prepareDowngrade takes the manual's steps before nodes go back to a release without patches.
+func (c *cluster) prepareDowngrade(goBack ...*node) {
 	c.t.Helper()
 	for _, n := range c.nodes {
 		n.stop()
 		usual := n.Env
 		n.Env = append(n.Env, "GRANTD_CLUSTER_ALLOW_DOWNGRADE=true")
 		n.start()
-		if n == goesBack {
+		if slices.Contains(goBack, n) {
 			n.Env = usual
 		}
 		c.settled()
