@@ -30,7 +30,7 @@ func (g *Group) viewAccount(ref model.Ref, fn func(value []byte, rev uint64) err
 // until fn returns false. If tenant is not empty, it reads only that tenant. A zero
 // after starts at the first account.
 func (g *Group) Accounts(after model.Ref, tenant string, fn func(model.Account) (more bool)) error {
-	return g.scanAccounts(after, tenant, nil, fn)
+	return g.Search(model.Query{After: after, Tenant: tenant}, nil, fn)
 }
 
 func accountSpan(from model.Ref, tenant string) (lo, hi []byte) {

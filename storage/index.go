@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"iter"
 	"math/rand/v2"
 	"sync"
 	"sync/atomic"
@@ -11,12 +12,11 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/storage/storagepb"
 )
 
-// accountIndex lists the accounts of a group under their [terms], so that a [model.Match] reads only the
-// accounts that it may accept.
+// accountIndex lists the accounts of a group under their [terms], so that a [model.Query] reads only the
+// accounts that it may select.
 //
 // Like the counts, the index belongs to one replica. It is derived from the records in the Pebble batch that
 // writes them, and is in no raft entry, snapshot or backup. So it does not matter which version proposed a
@@ -37,23 +37,40 @@ type accountIndex struct {
 // reindexStep is how many accounts a build reads while it keeps Apply waiting.
 const reindexStep = 128
 
-// Candidates is [Group.Accounts], except that it leaves out accounts which the index shows not to match. The
-// caller must check the others with [model.Match.Accepts].
-func (g *Group) Candidates(m model.Match, after model.Ref, tenant string, fn func(model.Account) (more bool)) error {
-	if m.IsZero() {
-		return g.Accounts(after, tenant, fn)
+// missesAtMost is how many accounts a search of the index rules out before it passes one on regardless. Callers
+// bound their work by counting accounts, and two long lists may have none in common.
+const missesAtMost = 8
+
+// candidates calls fn with the records from the key lo to hi, except for some that the index shows not to meet
+// the conditions.
+func (g *Group) candidates(conditions []terms, lo, hi []byte, fn func(key, record []byte, rev uint64) (bool, error)) (err error) {
+	if len(conditions) == 0 {
+		return g.Scan(lo, hi, fn)
 	}
-	it, err := g.openIndex()
-	if err == nil && it == nil {
-		return g.Accounts(after, tenant, fn)
-	}
-	if err == nil {
-		lo, hi := accountSpan(after, tenant)
-		err = g.intersect(it, conditionsOf(&m), lo, hi, fn)
-		err = errors.Join(err, g.db.failer.read(it.Close()))
-	}
+	index, err := g.openIndex()
 	if err != nil {
-		return fmt.Errorf("search the index of accounts: %w", err)
+		return err
+	}
+	if index == nil {
+		return g.Scan(lo, hi, fn)
+	}
+	defer func() { err = errors.Join(err, g.db.failer.read(index.Close())) }()
+	records, err := g.iter(lo, hi)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, g.db.failer.read(records.Close())) }()
+	var full []byte
+	for key := range g.intersect(index, conditions, lo, hi) {
+		if full = appendStateKey(full[:0], g.id, key); !records.SeekGE(full) {
+			break
+		}
+		if !bytes.Equal(records.Key(), full) {
+			continue // it was removed since the index was opened
+		}
+		if more, err := visit(records, fn); err != nil || !more {
+			return g.db.failer.read(err)
+		}
 	}
 	return nil
 }
@@ -76,33 +93,27 @@ func (g *Group) indexIter() (*pebble.Iterator, error) {
 	return g.db.pdb.NewIter(&pebble.IterOptions{LowerBound: indexKey(g.id, "", nil), UpperBound: indexEnd(g.id)})
 }
 
-// intersect calls fn with the accounts from the key lo to hi that meet all of the conditions. Each condition
-// in turn skips to the account that the previous one has reached, so the shortest list bounds the work.
-func (g *Group) intersect(it *pebble.Iterator, conditions []terms, lo, hi []byte, fn func(model.Account) bool) error {
-	at, agreed := lo, 0
-	for i := 0; ; i = (i + 1) % len(conditions) {
-		key := g.firstListed(it, conditions[i], at)
-		if key == nil || bytes.Compare(key, hi) >= 0 {
-			return nil
+// intersect returns the keys from lo to hi that meet all of the conditions, and others as [missesAtMost] says. Each
+// condition in turn skips to the account that the previous one has reached, so the shortest list bounds the work.
+func (g *Group) intersect(it *pebble.Iterator, conditions []terms, lo, hi []byte) iter.Seq[[]byte] {
+	return func(yield func([]byte) bool) {
+		at, agreed, misses := lo, 0, 0
+		for i := 0; ; i = (i + 1) % len(conditions) {
+			key := g.firstListed(it, conditions[i], at)
+			if key == nil || bytes.Compare(key, hi) >= 0 {
+				return
+			}
+			if !bytes.Equal(key, at) {
+				at, agreed, misses = key, 0, misses+1
+			}
+			if agreed++; agreed < len(conditions) && misses < missesAtMost {
+				continue
+			}
+			if !yield(at) {
+				return
+			}
+			at, agreed, misses = after(at), 0, 0
 		}
-		if !bytes.Equal(key, at) {
-			at, agreed = key, 0
-		}
-		if agreed++; agreed < len(conditions) {
-			continue
-		}
-		ref, err := parseRef(at[1:])
-		if err != nil {
-			return err
-		}
-		switch a, _, err := g.Account(ref); {
-		case errors.Is(err, ErrNotFound): // it was removed since the iterator was opened
-		case err != nil:
-			return err
-		case !fn(a):
-			return nil
-		}
-		at, agreed = after(at), 0
 	}
 }
 
@@ -192,8 +203,12 @@ func (g *Group) nameIndex(b *pebble.Batch) (uint64, error) {
 			err = b.Set(appliedKey(g.id), v, nil)
 		}
 	}
-	return number, errors.Join(err, b.Set(indexKey(g.id, "", nil), appendNumber(nil, number), nil))
+	return number, errors.Join(err, b.Set(indexKey(g.id, "", nil), indexName(number), nil))
 }
+
+// indexName is the value of the index's first key. A release with other terms expects another value, and so
+// builds its own index, after an upgrade and after a downgrade.
+func indexName(number uint64) []byte { return append(appendNumber(nil, number), termsVersion) }
 
 // loadIndex finds out, once, whether the stored index belongs to the state. The caller holds the lock.
 func (g *Group) loadIndex() error {
@@ -209,7 +224,7 @@ func (g *Group) loadIndex() error {
 	if err != nil {
 		return err
 	}
-	named := it.First() && len(it.Key()) == groupKeyLen && bytes.Equal(it.Value(), appendNumber(nil, applied.AccountIndex))
+	named := it.First() && len(it.Key()) == groupKeyLen && bytes.Equal(it.Value(), indexName(applied.AccountIndex))
 	if err := it.Close(); err != nil {
 		return err
 	}

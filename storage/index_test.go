@@ -2,6 +2,7 @@ package storage
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -9,6 +10,7 @@ import (
 	"slices"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -42,6 +44,35 @@ func (w *factWriter) match() (m model.Match) {
 	return m
 }
 
+// query returns a query with any filters that the index knows, except a match.
+func (w *factWriter) query() model.Query {
+	return model.Query{
+		State:       []model.State{"", "", model.StateActive, model.StateNeedsReauth, model.StateDisconnected}[w.rng.IntN(5)],
+		Integration: []string{"", "", "crm", "crm~a", "mail"}[w.rng.IntN(5)],
+		Reason:      []string{"", "", "", "revoked"}[w.rng.IntN(4)],
+		Observed:    w.rng.IntN(4) == 0, Expiring: w.rng.IntN(4) == 0,
+	}
+}
+
+func selects(q *model.Query, a *model.Account) bool {
+	return q.Match.Accepts(a) && (q.State == "" || q.State == a.State) && (q.Reason == "" || q.Reason == a.Reason) &&
+		(q.Integration == "" || model.SelectsIntegration(q.Integration, a.Integration)) &&
+		(!q.Observed || a.Observed) && (!q.Expiring || !a.CredentialExpiresAt.IsZero())
+}
+
+// selectedBy returns an account that has what a query asks for.
+func selectedBy(q model.Query, r model.Ref) model.Account {
+	m := q.Match
+	a := model.Account{
+		Ref: r, Kind: model.KindOAuth2, State: cmp.Or(q.State, model.StateActive), Integration: cmp.Or(q.Integration, "usual"), Reason: q.Reason, Observed: q.Observed,
+		User: m.User, Labels: m.Labels, Facts: m.Facts, Variables: m.Variables, GrantID: m.GrantID,
+	}
+	if q.Expiring {
+		a.RefreshExpiresAt, a.CredentialExpiresAt = time.Unix(2e9, 0), time.Unix(2e9, 0)
+	}
+	return a
+}
+
 func (w *factWriter) ref() model.Ref {
 	n := w.rng.IntN(w.accounts)
 	return model.Ref{Tenant: []string{"a", "ab", "b"}[n%3], ID: fmt.Sprint(n)}
@@ -52,8 +83,9 @@ func (w *factWriter) write(g *Group, changes int) {
 	w.t.Helper()
 	var entries []Command
 	for range changes {
-		r, m := w.ref(), w.match()
-		c := model.Change{Ref: r, After: model.Account{Ref: r, Kind: model.KindOAuth2, User: m.User, Labels: m.Labels, Facts: m.Facts, Variables: m.Variables, GrantID: m.GrantID}}
+		r, q := w.ref(), w.query()
+		q.Match = w.match()
+		c := model.Change{Ref: r, After: selectedBy(q, r)}
 		if old, rev, err := g.Account(r); err == nil {
 			c.Before, c.Expect, c.Remove = &old, rev, w.rng.IntN(5) == 0
 		}
@@ -108,19 +140,21 @@ func (w *factWriter) writeAsBefore(g *Group) {
 // besides the terms of the present accounts.
 func (w *factWriter) check(when string, g *Group) {
 	w.t.Helper()
-	for range 5 {
+	for i := range 6 {
 		m, from, tenant := w.match(), []model.Ref{{}, w.ref()}[w.rng.IntN(2)], []string{"", "", "a", "b"}[w.rng.IntN(4)]
+		q := []model.Query{{}, w.query(), w.query()}[i%3]
+		q.Match, q.After, q.Tenant = []model.Match{m, m, {}}[i%3], from, tenant
 		var got, want []model.Ref
 		into := func(refs *[]model.Ref) func(model.Account) bool {
 			return func(a model.Account) bool {
-				if m.Accepts(&a) {
+				if selects(&q, &a) {
 					*refs = append(*refs, a.Ref)
 				}
 				return true
 			}
 		}
-		if err := errors.Join(g.Candidates(m, from, tenant, into(&got)), g.Accounts(from, tenant, into(&want))); err != nil || !slices.Equal(got, want) {
-			w.t.Fatalf("%s: %+v after %v in %q finds %v, a scan %v; %v", when, m, from, tenant, got, want, err)
+		if err := errors.Join(g.Search(q, nil, into(&got)), g.Accounts(from, tenant, into(&want))); err != nil || !slices.Equal(got, want) {
+			w.t.Fatalf("%s: %+v finds %v, a scan %v; %v", when, q, got, want, err)
 		}
 	}
 	if !g.index.complete.Load() {
@@ -128,7 +162,14 @@ func (w *factWriter) check(when string, g *Group) {
 	}
 	want := []string{string(indexKey(g.id, "", nil))}
 	err := g.Accounts(model.Ref{}, "", func(a model.Account) bool {
-		for _, term := range conditionsOf(&model.Match{Facts: a.Facts, Variables: a.Variables, GrantID: a.GrantID, Labels: a.Labels, User: a.User, Shared: a.User == ""}) {
+		all := conditionsOf(&model.Query{
+			State: a.State, Integration: a.Integration, Reason: a.Reason, Observed: a.Observed, Expiring: !a.CredentialExpiresAt.IsZero(),
+			Match: model.Match{Facts: a.Facts, Variables: a.Variables, GrantID: a.GrantID, Labels: a.Labels, User: a.User, Shared: a.User == ""},
+		})
+		if name, tenant := model.SplitIntegration(a.Integration); tenant != "" {
+			all = append(all, conditionsOf(&model.Query{Integration: name})...)
+		}
+		for _, term := range all {
 			want = append(want, string(indexKey(g.id, term, accountKey(a.Ref))))
 		}
 		return true
@@ -189,6 +230,12 @@ func TestIndexEqualsAScan(t *testing.T) {
 		{"a build", func() { must(g.Reindex(nil)) }},
 		{"a crash", func() { disk = disk.Crash(w.rng.IntN(100), w.rng.Uint64()); restart() }},
 		{"an earlier version", func() { w.writeAsBefore(g); restart() }},
+		{"a release that indexed fewer terms", func() {
+			must(g.Reindex(nil))
+			must(db.pdb.DeleteRange(indexKey(g.id, "", nil), indexEnd(g.id), pebble.Sync))
+			must(db.pdb.Set(indexKey(g.id, "", nil), appendNumber(nil, g.index.number), pebble.Sync))
+			restart()
+		}},
 		{"a snapshot", func() {
 			earlier := snapshot()
 			w.write(g, 20)
@@ -246,22 +293,58 @@ func TestIndexIsBuiltWhileAccountsChange(t *testing.T) {
 	w.check("after the build", g)
 }
 
-func TestSearchReadsOnlyTheAccountsThatMatch(t *testing.T) {
+// indexed returns a group with a complete index of 200 accounts.
+func indexed(t *testing.T, like func(i int) model.Query) *Group {
+	t.Helper()
 	g := openMem(t).Group(1)
 	if err := g.Reindex(nil); err != nil {
 		t.Fatal(err)
 	}
-	for i := range 50 {
-		a := model.Account{Ref: ref(i), Facts: map[string]string{"region": "eu", "team_id": fmt.Sprint("T", i)}}
-		change(t, g, uint64(i+1), model.Change{Ref: a.Ref, After: a})
+	for i := range 200 {
+		change(t, g, uint64(i+1), model.Change{Ref: ref(i), After: selectedBy(like(i), ref(i))})
 	}
-	var read []model.Ref
-	err := g.Candidates(model.Match{Facts: map[string]string{"region": "eu", "team_id": "T7"}}, model.Ref{}, "", func(a model.Account) bool {
-		read = append(read, a.Ref)
-		return true
-	})
-	if err != nil || !slices.Equal(read, []model.Ref{ref(7)}) {
-		t.Errorf("read %v, %v", read, err)
+	return g
+}
+
+// recordsRead returns the accounts whose records a search reads.
+func recordsRead(t *testing.T, g *Group, q model.Query) (read []model.Ref) {
+	t.Helper()
+	if err := g.Search(q, nil, func(a model.Account) bool { read = append(read, a.Ref); return true }); err != nil {
+		t.Fatal(err)
+	}
+	return read
+}
+
+func TestSearchReadsOnlyTheAccountsThatMatch(t *testing.T) {
+	rare := map[int]model.Query{
+		10: {State: model.StateNeedsReauth, Integration: "usual"}, 30: {State: model.StateDisconnected}, 50: {Reason: "revoked"},
+		70: {State: model.StateActive, Integration: "mail"}, 90: {Integration: "usual~acme"}, 110: {Observed: true}, 130: {Expiring: true},
+		150: {Match: model.Match{User: "ann"}}, 170: {Match: model.Match{Facts: map[string]string{"region": "eu", "team_id": "T7"}}},
+	}
+	g := indexed(t, func(i int) model.Query { return rare[i] })
+	for i, q := range rare {
+		if read := recordsRead(t, g, q); !slices.Equal(read, []model.Ref{ref(i)}) {
+			t.Errorf("%+v reads %d records", q, len(read))
+		}
+	}
+}
+
+func TestSearchOfListsWithNothingInCommonCanBeStopped(t *testing.T) {
+	g := indexed(t, func(i int) model.Query { return []model.Query{{Observed: true}, {Expiring: true}}[i%2] })
+	if n := len(recordsRead(t, g, model.Query{Observed: true, Expiring: true})); n < 100/missesAtMost || n > 200/missesAtMost {
+		t.Errorf("the caller saw %d of 200 accounts", n)
+	}
+}
+
+func TestRefreshChangesNoTerm(t *testing.T) {
+	a := selectedBy(model.Query{Integration: "crm~acme", Expiring: true, Match: model.Match{User: "ann"}}, ref(1))
+	before := termsOf(encodeAccount(&a), "")
+	for _, a.Claim = range []*model.Claim{{Node: "n1"}, nil} {
+		a.Generation, a.AccessToken, a.ExpiresAt, a.NextRefreshAt = a.Generation+1, model.Sealed("new"), time.Now(), time.Now()
+		record, now := encodeAccount(&a), terms("")
+		if n := testing.AllocsPerRun(10, func() { now = termsOf(record, before) }); n > 0 || now != before {
+			t.Errorf("the terms %x became %x, with %v allocations", before, now, n)
+		}
 	}
 }
 
@@ -276,7 +359,7 @@ func BenchmarkFindByFact(b *testing.B) {
 		find := func(b *testing.B) {
 			for i := 0; b.Loop(); i++ {
 				m, found := model.Match{Facts: map[string]string{"org_id": benchOrganisation(i * 7919 % accounts)}}, 0
-				err := g.Candidates(m, model.Ref{}, "", func(a model.Account) bool {
+				err := g.Search(model.Query{Match: m}, nil, func(a model.Account) bool {
 					if m.Accepts(&a) {
 						found++
 					}

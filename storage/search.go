@@ -15,20 +15,12 @@ import (
 // outline of an account, and leaves the account out if skip returns true. An outline has only Ref, Integration,
 // State, Reason, DisplayName, User, Variables, Facts and Labels, and is valid until skip returns.
 func (g *Group) Search(q model.Query, skip func(outline *model.Account) bool, fn func(model.Account) (more bool)) error {
-	switch {
-	case g.counts.rulesOut(q.State, q.Integration):
+	if g.counts.rulesOut(q.State, q.Integration) {
 		return nil
-	case !q.Match.IsZero():
-		return g.Candidates(q.Match, q.After, q.Tenant, fn)
 	}
-	return g.scanAccounts(q.After, q.Tenant, skip, fn)
-}
-
-// scanAccounts is [Group.Accounts] without the accounts for whose outline skip returns true. skip may be nil.
-func (g *Group) scanAccounts(after model.Ref, tenant string, skip func(*model.Account) bool, fn func(model.Account) bool) error {
 	var outline model.Account
-	lo, hi := accountSpan(after, tenant)
-	err := g.Scan(lo, hi, func(key, value []byte, _ uint64) (bool, error) {
+	lo, hi := accountSpan(q.After, q.Tenant)
+	err := g.candidates(conditionsOf(&q), lo, hi, func(key, value []byte, _ uint64) (bool, error) {
 		if !isAccount(key) {
 			return true, nil
 		}

@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"bytes"
 	"encoding/binary"
 	"iter"
 
@@ -10,11 +11,15 @@ import (
 )
 
 // terms are the hashes under which the index lists an account, one after the other: one for each fact,
-// variable and label, one for the id of the grant, and one for the user, which is empty for a shared account. They
-// are a string, so that they can be compared.
+// variable and label, and one each for the id of the grant, the integration and the user, which is empty for a shared
+// account. Further ones mark the few accounts that are not active, have a reason, are observed or expire soon.
+// An ordinary refresh changes none of them. They are a string, so that they can be compared.
 type terms string
 
 const termLen = 8
+
+// termsVersion is stored with the index. Raise it whenever [termsOf] changes, so that indexes are built again.
+const termsVersion = 2
 
 // Fields of AccountRecord that are indexed.
 const (
@@ -24,6 +29,9 @@ const (
 	fieldUser      = 45
 	fieldLabels    = 46
 )
+
+// ownSeparator is where [model.SplitIntegration] splits. Calling that would copy the id in each write.
+var ownSeparator = []byte("~")
 
 // all returns each of the terms.
 func (t terms) all() iter.Seq[terms] {
@@ -44,8 +52,7 @@ func (t terms) has(one terms) bool {
 }
 
 // appendTerm appends the 64-bit FNV-1a hash of a field's number, a name and a value in lower case. Two
-// values may have the same hash, because readers check the records. The hashes are on disk, so a version
-// that computes others needs a new field in AppliedRecord.
+// values may have the same hash, because readers check the records. The hashes are on disk; see [termsVersion].
 func appendTerm[T string | []byte](b []byte, field protowire.Number, name, value T) []byte {
 	const offset, prime = 14695981039346656037, 1099511628211
 	h := (offset ^ uint64(field)) * prime
@@ -76,8 +83,23 @@ func termsOf(record []byte, like terms) terms {
 				}
 			}
 			found = appendTerm(found, number, name, value)
-		case fieldGrantID:
+		case fieldGrantID, fieldReason:
 			found = appendTerm(found, number, nil, content)
+		case fieldIntegration:
+			found = appendTerm(found, number, nil, content)
+			if name, _, own := bytes.Cut(content, ownSeparator); own { // see model.SelectsIntegration
+				found = appendTerm(found, number, nil, name)
+			}
+		case fieldState:
+			if string(content) != string(model.StateActive) {
+				found = appendTerm(found, number, nil, content)
+			}
+		case fieldKind:
+			if bytes.HasPrefix(content, []byte(observedKind)) {
+				found = appendTerm(found, number, "", observedKind)
+			}
+		case fieldCredentialExpiresAt:
+			found = appendTerm(found, number, "", "")
 		case fieldUser:
 			user = content
 		}
@@ -91,16 +113,25 @@ func termsOf(record []byte, like terms) terms {
 	return terms(found)
 }
 
-// conditionsOf returns the conditions of a match. An account that the match accepts has at least one of the
+// conditionsOf returns the conditions of a query. An account that the query selects has at least one of the
 // terms of each condition.
-func conditionsOf(m *model.Match) (all []terms) {
+func conditionsOf(q *model.Query) (all []terms) {
+	m := &q.Match
+	add := func(applies bool, field protowire.Number, value string) {
+		if applies {
+			all = append(all, terms(appendTerm(nil, field, "", value)))
+		}
+	}
+	add(q.State != "" && q.State != model.StateActive, fieldState, string(q.State))
+	add(q.Reason != "", fieldReason, q.Reason)
+	add(q.Observed, fieldKind, observedKind)
+	add(q.Expiring, fieldCredentialExpiresAt, "")
+	add(len(m.GrantID) > 0, fieldGrantID, string(m.GrantID))
+	add(q.Integration != "", fieldIntegration, q.Integration)
 	for field, values := range map[protowire.Number]map[string]string{fieldFacts: m.Facts, fieldVariables: m.Variables, fieldLabels: m.Labels} {
 		for name, value := range values {
 			all = append(all, terms(appendTerm(nil, field, name, value)))
 		}
-	}
-	if len(m.GrantID) > 0 {
-		all = append(all, terms(appendTerm(nil, fieldGrantID, nil, m.GrantID)))
 	}
 	var users []byte
 	if m.User != "" {

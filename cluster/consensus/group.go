@@ -345,6 +345,6 @@ func (g *Group) recount(turn chan struct{}, log *slog.Logger) {
 		log.Warn("accounts could not be counted; deleting an integration takes longer until the next start", "group", g.id, "err", err)
 	}
 	if err := g.state.Reindex(g.stop); err != nil {
-		log.Warn("accounts could not be indexed; finding them by a fact takes longer until the next start", "group", g.id, "err", err)
+		log.Warn("accounts could not be indexed; filtering them takes longer until the next start", "group", g.id, "err", err)
 	}
 }

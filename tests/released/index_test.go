@@ -44,7 +44,7 @@ func searchStore(t *testing.T, archive, dir string) (searches int) {
 			}
 			searches++
 			var found []model.Ref
-			must(t, g.Candidates(m, model.Ref{}, "", func(c model.Account) bool {
+			must(t, g.Search(model.Query{Match: m, Integration: a.Integration, State: a.State}, nil, func(c model.Account) bool {
 				if found = append(found, c.Ref); !m.Accepts(&c) {
 					t.Errorf("%s: the search for %s reads %s", archive, a.Ref, c.Ref)
 				}
