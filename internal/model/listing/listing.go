@@ -14,13 +14,14 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"unicode"
 
 	"github.com/grantd/grantd/internal/model"
 )
 
 const (
-	// lookAtMost bounds how many records one merged page reads, and scanAtMost one page
-	// of one shard.
+	// lookAtMost bounds how many records one merged page reads, unless the first pages of the
+	// shards have more. scanAtMost bounds one page of one shard.
 	lookAtMost = 20_000
 	scanAtMost = 1000
 	// maxPageBytes bounds the approximate size of one merged page: accounts can be
@@ -127,6 +128,9 @@ func knownBy(a *model.Account, text string) bool {
 	if knownAs(a, text) {
 		return true
 	}
+	if !strings.ContainsFunc(text, unicode.IsSpace) {
+		return false
+	}
 	words := strings.Fields(text)
 	return len(words) > 1 && !slices.ContainsFunc(words, func(word string) bool { return !knownAs(a, word) })
 }
@@ -155,26 +159,30 @@ func Merge(ctx context.Context, q model.Query, sources []Source) (model.Page, er
 	q.Match.GrantID = nil // each shard has checked it, and accounts from other nodes come without it
 	heap.Init(&m)
 	var page model.Page
-	for looked, size := 0, 0; len(m) > 0; {
-		if looked >= lookAtMost || len(page.Accounts) == q.Limit || size > maxPageBytes {
+	looked := 0
+	for _, f := range m {
+		looked += f.looked()
+	}
+	for size := 0; len(m) > 0; {
+		if len(page.Accounts) == q.Limit || size > maxPageBytes {
 			return page, nil
 		}
 		f := m[0]
 		page.Next = f.at() // up to here the page has the accounts of all shards
 		if len(f.buf) == 0 {
+			if looked >= lookAtMost {
+				return page, nil
+			}
 			if err := f.fill(ctx); err != nil {
 				return model.Page{}, err
 			}
-			if len(f.buf) == 0 {
-				looked += scanAtMost
-			}
+			looked += f.looked()
 		} else {
 			if matches(&q, &f.buf[0]) {
 				page.Accounts = append(page.Accounts, f.buf[0])
 				size += weight(&f.buf[0])
 			}
 			f.buf = f.buf[1:]
-			looked++
 		}
 		if f.over() {
 			heap.Pop(&m)
@@ -239,6 +247,19 @@ func (f *feed) fill(ctx context.Context) error {
 		return errors.New("a shard's list does not advance")
 	}
 	return nil
+}
+
+// looked returns how many records the last fill is known to have read. A page that is neither full nor the last
+// has ended at the bound of its scan.
+func (f *feed) looked() int {
+	size := 0
+	for i := range f.buf {
+		size += weight(&f.buf[i])
+	}
+	if f.ended || len(f.buf) == f.q.Limit || size > maxShardBytes {
+		return len(f.buf)
+	}
+	return scanAtMost
 }
 
 func (f *feed) over() bool { return f.ended && len(f.buf) == 0 }

@@ -6,8 +6,10 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"go.uber.org/goleak"
@@ -193,6 +195,34 @@ func TestAPageLooksAtABoundedNumberOfRecords(t *testing.T) {
 			t.Errorf("%s: %d records looked at for a page", name, per)
 		}
 		looked = 0
+	}
+}
+
+func TestSearchReadsEachRecordAboutOnceAndInBoundedPages(t *testing.T) {
+	const shards, each = 32, 4000
+	for _, oneIn := range []int{500, each} {
+		var read atomic.Int64
+		sources := make([]listing.Source, shards)
+		for s := range sources {
+			sources[s] = func(_ context.Context, q model.Query) (model.Page, error) {
+				return listing.Scan(q, func(q model.Query, _ func(*model.Account) bool, fn func(model.Account) bool) error {
+					after, _ := strconv.Atoi(q.After.ID)
+					for i := range each {
+						if n := 1e6 + i*shards + s; n > after {
+							read.Add(1)
+							if !fn(model.Account{Ref: model.Ref{Tenant: "t", ID: strconv.Itoa(n)}, Observed: i%oneIn == 0}) {
+								break
+							}
+						}
+					}
+					return nil
+				})
+			}
+		}
+		refs, n := pages(t, model.Query{Observed: true, Limit: 1000}, sources)
+		if all := int(read.Load()); len(refs) != shards*each/oneIn || all > shards*each*11/10 || all/n > 33_000 {
+			t.Errorf("one in %d: %d found among %d records on %d pages", oneIn, len(refs), all, n)
+		}
 	}
 }
 
