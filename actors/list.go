@@ -7,16 +7,34 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/listing"
+	"github.com/grantd/grantd/internal/time/pace"
 	"github.com/grantd/grantd/internal/time/retry"
 )
 
+// listPatience is how long a page waits for the pacer. Another node that has asked gives up after a second.
+const listPatience = 250 * time.Millisecond
+
+// Pacer returns the pacer that all long reads of this node share.
+func (s *System) Pacer() *pace.Pacer { return &s.pacer }
+
 // ShardAccounts returns a page of one shard's accounts as this node has them. If another
-// node owns the shard, they may be out of date.
-func (s *System) ShardAccounts(_ context.Context, shard int, q model.Query) (model.Page, error) {
+// node owns the shard, they may be out of date. Searches for a text and later pages are paced. Other first pages
+// are not, because applications ask for them to find the account whose token they need.
+func (s *System) ShardAccounts(ctx context.Context, shard int, q model.Query) (page model.Page, err error) {
 	if shard < 0 || shard >= len(s.shards) {
 		return model.Page{}, model.ErrNotFound
 	}
-	page, err := listing.Scan(q, s.shards[shard].store.Search)
+	if q.After == (model.Ref{}) && q.Search+q.Find == "" {
+		page, err = listing.Scan(q, s.shards[shard].store.Search)
+	} else {
+		patience, cancel := context.WithTimeout(ctx, listPatience)
+		defer cancel()
+		s.pacer.Do(patience, func() {
+			if err = ctx.Err(); err == nil {
+				page, err = listing.Scan(q, s.shards[shard].store.Search)
+			}
+		})
+	}
 	for i := range page.Accounts {
 		s.shards[shard].showWait(&page.Accounts[i])
 	}

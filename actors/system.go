@@ -19,6 +19,7 @@ import (
 	"github.com/grantd/grantd/actors/schedule"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/clock"
+	"github.com/grantd/grantd/internal/time/pace"
 	"github.com/grantd/grantd/internal/time/retry"
 )
 
@@ -95,6 +96,7 @@ type System struct {
 	isClosing          func(tenant string) bool
 	clock              Clock
 	shards             []*shard
+	pacer              pace.Pacer
 	shardOf            func(model.Ref) int
 	sealer             Sealer
 	provider           Provider

@@ -54,6 +54,7 @@ var importRules = []importRule{
 	{folder: "internal/input/strictjson", ours: []string{"internal/input/clean", "internal/input/nearest"}},
 	{folder: "internal/proxy/githttp", ours: []string{}},
 	{folder: "internal/time/retry", ours: []string{}},
+	{folder: "internal/time/pace", ours: []string{"internal/time/retry"}},
 	{folder: "internal/time/clock", ours: []string{}},
 	{folder: "internal/time/instant", ours: []string{}},
 	{folder: "internal/time/duration", ours: []string{"internal/input/clean"}},

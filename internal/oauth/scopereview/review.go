@@ -16,7 +16,7 @@ const (
 	// MaxAccounts is how many accounts a page looks at.
 	MaxAccounts = 10_000
 	// pageTime is after how long a page ends with fewer.
-	pageTime = 3 * time.Second
+	pageTime = 500 * time.Millisecond
 	// batch is how many accounts are read at once.
 	batch = 1000
 )
