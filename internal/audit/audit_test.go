@@ -75,6 +75,8 @@ func (s *stepStore) Commit(_ context.Context, step Step) (err error) {
 // Groups, Copies and Page implement Logs for one group.
 func (s *stepStore) Groups() []uint16       { return []uint16{0} }
 func (s *stepStore) Copies(uint16) []string { return []string{"n1"} }
+
+func (s *stepStore) Pace(_ context.Context, step func()) { step() }
 func (s *stepStore) Page(_ context.Context, _ string, _ uint16, q Query) (Page, error) {
 	return Read(s, q)
 }

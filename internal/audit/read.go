@@ -79,6 +79,8 @@ type Logs interface {
 	// Page reads a page from a node's copy or, if node is empty, from that of the owner or
 	// another one.
 	Page(ctx context.Context, node string, group uint16, q Query) (Page, error)
+	// Pace runs a short step of a long read when the node has time for it, or when patience ends.
+	Pace(patience context.Context, step func())
 }
 
 // Entries calls fn with the entries from since to until, until fn fails. They are in order of time,
@@ -145,7 +147,13 @@ func (r *reader) more(ctx context.Context) (bool, error) {
 			}
 			r.query = Query{From: r.records[len(r.records)-1].Number + 1}
 		}
-		record, err := Open(r.records[0].Sealed)
+		var record Record
+		var err error
+		r.logs.Pace(ctx, func() {
+			if sealed := r.records[0].Sealed; !outside(sealed, r.since, r.until) {
+				record, err = Open(sealed)
+			}
+		})
 		if err != nil {
 			return false, fmt.Errorf("audit log of group %d, record %d: %w", r.group, r.records[0].Number, err)
 		}
@@ -206,7 +214,7 @@ func verifyCopy(ctx context.Context, logs Logs, node string, group uint16, keys 
 			if r.Number >= page.Head.Next {
 				break // written since
 			}
-			if err := chain.Check(r); err != nil {
+			if logs.Pace(ctx, func() { err = chain.Check(r) }); err != nil {
 				return n, &Fault{group, node, r.Number, err}
 			}
 			n, q.From = n+1, r.Number+1

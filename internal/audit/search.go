@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"math"
 	"slices"
@@ -51,6 +50,8 @@ type Search struct {
 	// Each may be nil. Otherwise the search reads the whole period, and calls Each with every entry that
 	// matches, one at a time and in no order.
 	Each func(*Entry)
+	// Progress may be nil. Otherwise it is told about how much of the period has been read. It must not block.
+	Progress func(percent int)
 }
 
 // Found is the result of a [Search].
@@ -67,8 +68,14 @@ type Found struct {
 }
 
 // Find searches the logs of all groups. It returns what it could read, and says what it could not.
+// If ctx has a deadline, the search is paced only for the first tenth of its time, so that pacing does not cut it short.
 func Find(ctx context.Context, logs Logs, s Search) Found {
-	f := &finder{Search: s, logs: logs}
+	f := &finder{Search: s, logs: logs, groups: len(logs.Groups()), patience: ctx}
+	if end, ok := ctx.Deadline(); ok {
+		var cancel context.CancelFunc
+		f.patience, cancel = context.WithTimeout(ctx, time.Until(end)/10)
+		defer cancel()
+	}
 	var readers errgroup.Group
 	readers.SetLimit(searchAtOnce)
 	for _, group := range logs.Groups() {
@@ -93,17 +100,22 @@ type hit struct {
 // finder is a search that is under way.
 type finder struct {
 	Search
-	logs Logs
+	logs     Logs
+	groups   int
+	patience context.Context // see [Logs.Pace]
 
-	mu    sync.Mutex
-	hits  []hit     // at most twice as many as are needed
-	floor *Position // of the oldest hit that is needed, once there are enough
-	found Found
+	mu       sync.Mutex
+	percents int       // the sum of how much of each log has been read
+	hits     []hit     // at most twice as many as are needed
+	floor    *Position // of the oldest hit that is needed, once there are enough
+	found    Found
 }
 
 // read reads one log from its end, until the records are too old to change the result. No record is
 // older than its entries, but it can be much newer if its group had no leader.
 func (f *finder) read(ctx context.Context, group uint16) error {
+	percent := 0
+	defer f.advance(&percent, 1)
 	page, err := f.page(ctx, group, Query{From: math.MaxUint64})
 	if err != nil {
 		return err
@@ -116,8 +128,21 @@ func (f *finder) read(ctx context.Context, group uint16) error {
 			return err
 		}
 		end = from
+		ofRecords := float64(page.Head.Next-end) / float64(page.Head.Next-first)
+		f.advance(&percent, max(ofRecords, float64(time.Since(oldest))/float64(max(time.Since(f.Since), 1))))
 	}
 	return nil
+}
+
+// advance raises the percentage of one log to a share of it, and reports the progress of all logs.
+func (f *finder) advance(percent *int, share float64) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	more := max(int(100*min(share, 1))-*percent, 0)
+	*percent, f.percents = *percent+more, f.percents+more
+	if f.Progress != nil {
+		f.Progress(f.percents / f.groups)
+	}
 }
 
 // readWindow reads the records from one number up to another. It returns the time of the first, which is
@@ -138,31 +163,64 @@ func (f *finder) readWindow(ctx context.Context, group uint16, from, end uint64)
 			if from = stored.Number + 1; stored.Number >= end {
 				break // a node of an earlier version ignores Query.Before
 			}
-			if !oldest.IsZero() && f.rulesOut(stored.Sealed) {
-				continue
-			}
-			record, err := Open(stored.Sealed)
+			var record Record
+			f.logs.Pace(f.patience, func() {
+				if since, until := f.period(); oldest.IsZero() || !f.rulesOut(stored.Sealed) && !outside(stored.Sealed, since, until) {
+					if record, err = Open(stored.Sealed); err == nil {
+						f.add(group, stored.Number, record.Entries)
+					}
+				}
+			})
 			if err != nil {
 				return oldest, err
 			}
 			if oldest.IsZero() {
 				oldest = record.At
 			}
-			f.add(group, stored.Number, record.Entries)
 		}
 	}
 	return oldest, nil
 }
 
-// rulesOut reports whether a stored record is well-formed, and has no entry that meets [Search.Needs].
-func (s *Search) rulesOut(sealed []byte) bool {
+// period returns the times between which entries can still change the result.
+func (f *finder) period() (since, until time.Time) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	since, until = f.Since, f.Until
+	if f.Each == nil && f.floor != nil {
+		since = time.Unix(0, f.floor.UnixNano)
+	}
+	if f.Each == nil && f.Before != nil && time.Unix(0, f.Before.UnixNano).Before(until) {
+		until = time.Unix(0, f.Before.UnixNano).Add(time.Nanosecond)
+	}
+	return since, until
+}
+
+// wholeBody returns the JSON of a stored record, and false if the record is cut off. Checking all of the syntax
+// would take most of a search's time, and [Verify] finds any other damage.
+func wholeBody(sealed []byte) ([]byte, bool) {
 	body, err := bodyOf(sealed)
-	if err != nil {
+	return body, err == nil && bytes.HasSuffix(body, []byte("}]}"))
+}
+
+// outside reports whether a stored record is whole, and has no entry from since to until.
+func outside(sealed []byte, since, until time.Time) bool {
+	body, whole := wholeBody(sealed)
+	return whole && !mayHave(body, "at", func(value string) bool {
+		at, err := time.Parse(time.RFC3339, value)
+		return err != nil || !at.Before(since) && at.Before(until)
+	})
+}
+
+// rulesOut reports whether a stored record is whole, and has no entry that meets [Search.Needs].
+func (s *Search) rulesOut(sealed []byte) bool {
+	body, whole := wholeBody(sealed)
+	if !whole {
 		return false
 	}
 	for name, accepts := range s.Needs {
 		if !mayHave(body, name, accepts) {
-			return !bytes.Contains(body, []byte(`"lost":`)) && json.Valid(body)
+			return !bytes.Contains(body, []byte(`"lost":`))
 		}
 	}
 	return false
@@ -237,9 +295,8 @@ func (f *finder) trim() {
 
 // isBeyond reports whether no entry from before a time can change the result.
 func (f *finder) isBeyond(t time.Time) bool {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	return t.Before(f.Since) || f.Each == nil && f.floor != nil && t.Before(time.Unix(0, f.floor.UnixNano))
+	since, _ := f.period()
+	return t.Before(since)
 }
 
 func (f *finder) result() Found {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/audit/signature"
+	"github.com/grantd/grantd/internal/time/retry"
 )
 
 // searchedLogs are the logs of three groups.
@@ -19,11 +20,17 @@ type searchedLogs struct {
 	// older ignores Query.Before, as nodes of earlier versions do. With failing, group 1 is read from a
 	// replica and group 2 not at all.
 	older, failing bool
-	records        atomic.Int64 // that were read
+	records        atomic.Int64  // that were read
+	pause          time.Duration // before each step
 }
 
 func (l *searchedLogs) Groups() []uint16       { return []uint16{0, 1, 2} }
 func (l *searchedLogs) Copies(uint16) []string { return nil }
+
+func (l *searchedLogs) Pace(patience context.Context, step func()) {
+	retry.Sleep(patience, l.pause)
+	step()
+}
 
 func (l *searchedLogs) Page(_ context.Context, _ string, group uint16, q Query) (Page, error) {
 	if l.failing && group == 2 {
@@ -130,4 +137,36 @@ func TestSearchPassesOverOnlyRecordsThatCannotMatch(t *testing.T) {
 			t.Error("a damaged record is passed over, so the search would not report it")
 		}
 	}
+}
+
+func TestPacedSearchReportsProgressAndKeepsItsDeadline(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		logs := &searchedLogs{pause: time.Second}
+		all := logs.fill(t)
+		brief, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+		defer cancel()
+		for _, ctx := range []context.Context{brief, t.Context()} {
+			var percents []int
+			begun := time.Now()
+			found := Find(ctx, logs, Search{Until: begun, Limit: len(all), Match: func(*Entry) bool { return true }, Progress: func(p int) { percents = append(percents, p) }})
+			if paced := time.Since(begun) > time.Minute; len(found.Entries) != len(all) || paced == (ctx == brief) {
+				t.Errorf("%d of %d entries after %v", len(found.Entries), len(all), time.Since(begun))
+			}
+			if !slices.IsSorted(percents) || percents[0] > 10 || slices.Max(percents) != 100 {
+				t.Errorf("the progress was %v", percents)
+			}
+		}
+	})
+}
+
+func TestOlderPageDecodesFewOfTheNewerRecords(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		logs, decoded := &searchedLogs{}, 0
+		all := logs.fill(t)
+		before := &Position{UnixNano: time.Now().Add(-290 * time.Minute).UnixNano()}
+		found := Find(t.Context(), logs, Search{Until: time.Now(), Before: before, Limit: 5, Match: func(*Entry) bool { decoded++; return true }})
+		if len(found.Entries) != 5 || decoded > len(all)/4 {
+			t.Errorf("%d of %d entries were decoded to find %d", decoded, len(all), len(found.Entries))
+		}
+	})
 }

@@ -139,6 +139,11 @@ func (a auditLogs) Groups() []uint16 { return deliveryGroups(a).Of(model.Ref{}) 
 // Copies implements audit.Logs.
 func (a auditLogs) Copies(group uint16) []string { return a.core.Member.Copies(group) }
 
+// Pace implements audit.Logs.
+func (a auditLogs) Pace(patience context.Context, step func()) {
+	a.core.Actors.Pacer().Do(patience, step)
+}
+
 // Took implements httpapi.Audit.
 func (a auditLogs) Took(e audit.Entry) { a.core.Audit.Took(e) }
 
@@ -191,10 +196,17 @@ func (core *Core) auditPages() member.Question[audit.Query, audit.Page] {
 }
 
 // ownAuditPage reads this node's copy of a log.
-func (core *Core) ownAuditPage(_ context.Context, group uint16, q audit.Query) (audit.Page, error) {
+func (core *Core) ownAuditPage(ctx context.Context, group uint16, q audit.Query) (page audit.Page, err error) {
 	g, err := core.replica(group)
 	if err != nil {
 		return audit.Page{}, err
 	}
-	return audit.Read(g, q)
+	patience, cancel := context.WithTimeout(ctx, auditWait/10)
+	defer cancel()
+	core.Actors.Pacer().Do(patience, func() {
+		if err = ctx.Err(); err == nil {
+			page, err = audit.Read(g, q)
+		}
+	})
+	return page, err
 }
