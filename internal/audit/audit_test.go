@@ -104,7 +104,7 @@ func TestEachEntryIsWrittenOnce(t *testing.T) {
 			t.Errorf("stats %+v", got)
 		}
 		var ids []string
-		err := Entries(t.Context(), s, began, time.Now(), func(e Entry) error { ids = append(ids, e.ID); return nil })
+		err := Entries(t.Context(), s, began, time.Now(), nil, func(e Entry) error { ids = append(ids, e.ID); return nil })
 		if err != nil || len(ids) != rounds*each || !slices.IsSorted(ids) {
 			t.Errorf("entries %q, %v", ids, err)
 		}

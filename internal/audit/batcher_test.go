@@ -48,7 +48,7 @@ func TestNodesShareSteps(t *testing.T) {
 				recording.Wait()
 
 				seen := map[string]int{}
-				err := Entries(t.Context(), s, began, time.Now(), func(e Entry) error { seen[e.ID]++; return nil })
+				err := Entries(t.Context(), s, began, time.Now(), nil, func(e Entry) error { seen[e.ID]++; return nil })
 				if err != nil || len(seen) != nodes*each {
 					t.Errorf("the log has %d of %d entries, %v", len(seen), nodes*each, err)
 				}

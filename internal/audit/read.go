@@ -84,11 +84,11 @@ type Logs interface {
 }
 
 // Entries calls fn with the entries from since to until, until fn fails. They are in order of time,
-// but for those of different nodes within a second.
-func Entries(ctx context.Context, logs Logs, since, until time.Time, fn func(Entry) error) error {
+// but for those of different nodes within a second. It may leave out entries that do not meet the needs.
+func Entries(ctx context.Context, logs Logs, since, until time.Time, needs Needs, fn func(Entry) error) error {
 	var all readers
 	for _, group := range logs.Groups() {
-		r := &reader{logs: logs, group: group, until: until, query: Query{Since: since}, since: since}
+		r := &reader{logs: logs, group: group, until: until, query: Query{Since: since}, since: since, needs: needs}
 		more, err := r.more(ctx)
 		if err != nil {
 			return err
@@ -122,6 +122,7 @@ type reader struct {
 	logs         Logs
 	group        uint16
 	since, until time.Time
+	needs        Needs
 	query        Query
 	records      []Stored // of the present page that are left
 	entries      []Entry  // of the present record that are left
@@ -150,7 +151,7 @@ func (r *reader) more(ctx context.Context) (bool, error) {
 		var record Record
 		var err error
 		r.logs.Pace(ctx, func() {
-			if sealed := r.records[0].Sealed; !outside(sealed, r.since, r.until) {
+			if sealed := r.records[0].Sealed; !r.needs.rulesOut(sealed) && !outside(sealed, r.since, r.until) {
 				record, err = Open(sealed)
 			}
 		})

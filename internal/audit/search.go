@@ -35,15 +35,17 @@ func (p Position) compare(o Position) int {
 	return cmp.Or(cmp.Compare(p.UnixNano, o.UnixNano), cmp.Compare(p.Group, o.Group), cmp.Compare(p.Record, o.Record), cmp.Compare(p.Index, o.Index))
 }
 
+// Needs lets a reader pass over records without decoding them, and may be nil. Its keys are the JSON names of text
+// fields of [Entry]. The caller must refuse each entry in which such a field is empty or fails its function,
+// unless the entry reports lost ones.
+type Needs map[string]func(value string) bool
+
 // Search asks for the newest entries from Since to Until that match.
 type Search struct {
 	Since, Until time.Time
 	// Match selects entries.
 	Match func(*Entry) bool
-	// Needs lets the search pass over records without decoding them, and may be nil. Its keys are the JSON names
-	// of text fields of [Entry]. Match must refuse each entry in which such a field is empty or fails its
-	// function, unless the entry reports lost ones.
-	Needs map[string]func(value string) bool
+	Needs Needs
 	// Before continues an earlier search at its [Found.Next]. It is nil for the first page.
 	Before *Position
 	Limit  int
@@ -165,7 +167,7 @@ func (f *finder) readWindow(ctx context.Context, group uint16, from, end uint64)
 			}
 			var record Record
 			f.logs.Pace(f.patience, func() {
-				if since, until := f.period(); oldest.IsZero() || !f.rulesOut(stored.Sealed) && !outside(stored.Sealed, since, until) {
+				if since, until := f.period(); oldest.IsZero() || !f.Needs.rulesOut(stored.Sealed) && !outside(stored.Sealed, since, until) {
 					if record, err = Open(stored.Sealed); err == nil {
 						f.add(group, stored.Number, record.Entries)
 					}
@@ -212,13 +214,13 @@ func outside(sealed []byte, since, until time.Time) bool {
 	})
 }
 
-// rulesOut reports whether a stored record is whole, and has no entry that meets [Search.Needs].
-func (s *Search) rulesOut(sealed []byte) bool {
+// rulesOut reports whether a stored record is whole, and has no entry that meets the needs.
+func (n Needs) rulesOut(sealed []byte) bool {
 	body, whole := wholeBody(sealed)
 	if !whole {
 		return false
 	}
-	for name, accepts := range s.Needs {
+	for name, accepts := range n {
 		if !mayHave(body, name, accepts) {
 			return !bytes.Contains(body, []byte(`"lost":`))
 		}

@@ -130,10 +130,10 @@ func TestSearchPassesOverOnlyRecordsThatCannotMatch(t *testing.T) {
 			t.Fatal(err)
 		}
 		s := Search{Needs: map[string]func(string) bool{"user": func(user string) bool { return user == tc.user }}}
-		if got := s.rulesOut(sealed); got != tc.want {
+		if got := s.Needs.rulesOut(sealed); got != tc.want {
 			t.Errorf("%q in %+v: ruled out %v, want %v", tc.user, tc.entries, got, tc.want)
 		}
-		if s.rulesOut(sealed[:len(sealed)-1]) {
+		if s.Needs.rulesOut(sealed[:len(sealed)-1]) {
 			t.Error("a damaged record is passed over, so the search would not report it")
 		}
 	}

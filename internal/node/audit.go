@@ -151,8 +151,8 @@ func (a auditLogs) Took(e audit.Entry) { a.core.Audit.Took(e) }
 func (a auditLogs) Record(e audit.Entry) { a.core.Audit.Record(e) }
 
 // Entries implements httpapi.Audit.
-func (a auditLogs) Entries(ctx context.Context, since, until time.Time, fn func(audit.Entry) error) error {
-	return audit.Entries(ctx, a, since, until, fn)
+func (a auditLogs) Entries(ctx context.Context, since, until time.Time, needs audit.Needs, fn func(audit.Entry) error) error {
+	return audit.Entries(ctx, a, since, until, needs, fn)
 }
 
 // Find implements httpapi.Audit.

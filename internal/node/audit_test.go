@@ -37,7 +37,7 @@ func TestAuditLogOutlivesItsWriter(t *testing.T) {
 		kept := make(map[uint64]bool)
 		c.Await(time.Minute, "the audit log can be read", func() bool {
 			var last time.Time
-			return nil == log.Entries(t.Context(), began, killed, func(e audit.Entry) error {
+			return nil == log.Entries(t.Context(), began, killed, nil, func(e audit.Entry) error {
 				if e.At.Before(last) || e.Node != "n1" {
 					t.Errorf("%+v comes after %v", e, last)
 				}

@@ -24,7 +24,7 @@ type Audit interface {
 	Took(audit.Entry)
 	Record(audit.Entry)
 	// Entries calls fn with the entries from since to until, in order, until fn fails.
-	Entries(ctx context.Context, since, until time.Time, fn func(audit.Entry) error) error
+	Entries(ctx context.Context, since, until time.Time, needs audit.Needs, fn func(audit.Entry) error) error
 	// Find returns the newest entries that match, and says which parts of the log it could not read.
 	Find(context.Context, audit.Search) audit.Found
 	// Recording reports whether this node records entries.
@@ -106,7 +106,7 @@ func (a *api) exportAudit(req *request) error {
 	req.Header().Set("Content-Type", "application/x-ndjson")
 	req.Header()["Cache-Control"] = valueNoStore
 	out := audit.NewExport(&slowAnswer{ResponseWriter: req, c: c}, since, until)
-	err = a.Audit.Entries(req.r.Context(), since, until, func(e audit.Entry) error {
+	err = a.Audit.Entries(req.r.Context(), since, until, auditNeeds(values), func(e audit.Entry) error {
 		if !matches(&e) {
 			return nil
 		}

@@ -42,10 +42,7 @@ func (a *api) searchAudit(req *request) error {
 	default:
 		return invalid("Query parameter callers must be true or false.")
 	}
-	// The search ends before the request does, so that the caller gets what has been found.
-	ctx, cancel := context.WithTimeout(&req.ctx, a.timeout*2/3)
-	defer cancel()
-	found := a.Audit.Find(ctx, search)
+	found := req.findInAudit(search)
 	out := wire.AuditPage{
 		Entries: make([]wire.AuditEntry, len(found.Entries)), Callers: callers.list(), MoreCallers: callers.more,
 		Nodes: listOf(found.Nodes), FromReplica: len(found.FromReplica), Unread: len(found.Unread), Recording: a.Audit.Recording(),
@@ -57,6 +54,21 @@ func (a *api) searchAudit(req *request) error {
 		out.NextCursor = encodeCursor(fmt.Sprintf(auditCursor, p.UnixNano, p.Group, p.Record, p.Index))
 	}
 	return req.json(http.StatusOK, out)
+}
+
+// findInAudit runs a search. A caller that follows its progress decides how long it may take. For other callers
+// the search ends before the request does, so that they get what has been found.
+func (req *request) findInAudit(s audit.Search) (found audit.Found) {
+	if req.wantsProgress() {
+		req.withProgress(func(report func(int)) {
+			s.Progress = report
+			found = req.a.Audit.Find(req.r.Context(), s)
+		})
+		return found
+	}
+	ctx, cancel := context.WithTimeout(&req.ctx, req.a.timeout*2/3)
+	defer cancel()
+	return req.a.Audit.Find(ctx, s)
 }
 
 // auditSearch reads the filters and the page of a search.
@@ -83,13 +95,16 @@ func (req *request) auditSearch(values url.Values) (s audit.Search, err error) {
 	return s, nil
 }
 
-// auditNeeds returns what the filters of auditFilter demand of single fields; see [audit.Search.Needs].
-func auditNeeds(values url.Values) map[string]func(string) bool {
-	needs := map[string]func(string) bool{}
+// auditNeeds returns what the filters of auditFilter demand of single fields.
+func auditNeeds(values url.Values) audit.Needs {
+	needs := audit.Needs{}
 	for _, name := range []string{"tenant", "user", "account"} {
 		if wanted := values.Get(name); wanted != "" {
 			needs[name] = func(value string) bool { return value == wanted }
 		}
+	}
+	if key := values.Get("key"); key != "" {
+		needs["key"] = func(id string) bool { return id == key || storedKeyOf(id) == key }
 	}
 	if action := values.Get("action"); action != "" {
 		needs["request"] = func(request string) bool { return wire.AuditAction(request) == action }

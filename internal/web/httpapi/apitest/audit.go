@@ -23,6 +23,8 @@ type fakeAudit struct {
 	Faults   []audit.Fault
 
 	FromReplica, Unread []uint16
+	// FindTakes is how long a search stays at 40 per cent.
+	FindTakes time.Duration
 }
 
 func (f *fakeAudit) Took(e audit.Entry) { f.Record(e) }
@@ -33,7 +35,7 @@ func (f *fakeAudit) Record(e audit.Entry) {
 	f.Recorded = append(f.Recorded, e)
 }
 
-func (f *fakeAudit) Entries(_ context.Context, since, until time.Time, fn func(audit.Entry) error) error {
+func (f *fakeAudit) Entries(_ context.Context, since, until time.Time, _ audit.Needs, fn func(audit.Entry) error) error {
 	for _, e := range f.Recorded {
 		if e.At.Before(since) || !e.At.Before(until) {
 			continue
@@ -48,7 +50,15 @@ func (f *fakeAudit) Entries(_ context.Context, since, until time.Time, fn func(a
 // Find returns one page, which the node n1 has read.
 func (f *fakeAudit) Find(ctx context.Context, s audit.Search) audit.Found {
 	found := audit.Found{Nodes: []string{"n1"}, FromReplica: f.FromReplica, Unread: f.Unread}
-	_ = f.Entries(ctx, s.Since, s.Until, func(e audit.Entry) error {
+	if s.Progress != nil {
+		s.Progress(40)
+	}
+	select {
+	case <-time.After(f.FindTakes):
+	case <-ctx.Done():
+		return audit.Found{Unread: []uint16{0}}
+	}
+	_ = f.Entries(ctx, s.Since, s.Until, nil, func(e audit.Entry) error {
 		if s.Match(&e) {
 			found.Entries = append([]audit.Entry{e}, found.Entries...)
 			if s.Each != nil {
