@@ -20,7 +20,8 @@ const (
 	// returns no longer lists.
 	accountsAtOnce = 100
 	longList       = 1000
-	// searchTime bounds how long a page looks for accounts. The person can go on searching.
+	// searchTime bounds how long a page looks for accounts without showing its progress. A search for a
+	// text, which no index helps, gets only [progressEvery].
 	searchTime = time.Second
 )
 
@@ -61,6 +62,7 @@ func (v *visit) filterOf() client.AccountFilter {
 
 // accounts answers GET /ui/accounts.
 func (v *visit) accounts() error {
+	v.mayTakeLong("Accounts")
 	f := v.filterOf()
 	b := accountsBody{
 		Search: f.Find, State: v.value("state"), Integration: f.Integration, Reason: f.Reason, Tenant: f.Tenant, User: f.User,
@@ -71,6 +73,9 @@ func (v *visit) accounts() error {
 	b.MaySelect = b.MayLink || b.MayWrite
 	var err error
 	if b.Accounts, b.Next, b.NewestFirst, err = v.find(f); err != nil {
+		return err
+	}
+	if b.Accounts, b.Next, err = v.searchOn(f, b.Accounts, b.Next); err != nil {
 		return err
 	}
 	if b.Integrations, err = v.integrationList(); err != nil {
@@ -145,6 +150,24 @@ func (v *visit) find(f client.AccountFilter) (found []wire.Account, next string,
 	return found, next, false, err
 }
 
+// searchOn continues a search until the page is full or the list ends. A search such as acme/crm that has found
+// something is not continued, because [visit.ofTenant] has looked where the person expects the accounts.
+func (v *visit) searchOn(f client.AccountFilter, found []wire.Account, next string) ([]wire.Account, string, error) {
+	if len(found) > 0 && strings.Contains(f.Find, "/") {
+		return found, next, nil
+	}
+	for step := 1; next != "" && len(found) < accountsAtOnce; step++ {
+		v.report(progress{Text: "Searching, step " + number(step) + ": " + plural(len(found), "account") + " so far"})
+		f.Cursor, f.Limit = next, accountsAtOnce-len(found)
+		list, err := v.api().Accounts(v.r.Context(), f)
+		if err != nil {
+			return nil, "", err
+		}
+		found, next = append(found, list.Accounts...), list.NextCursor
+	}
+	return found, next, nil
+}
+
 // ofTenant adds the accounts of the tenant that a search such as acme/crm names.
 func (v *visit) ofTenant(f client.AccountFilter, found []wire.Account) ([]wire.Account, error) {
 	tenant, _, ok := strings.Cut(f.Find, "/")
@@ -164,7 +187,10 @@ func latestFirst(all []wire.Account) {
 // collect reads pages of the API until there are enough accounts, because a page of the API can
 // be short or empty if few accounts match.
 func (v *visit) collect(f client.AccountFilter) (found []wire.Account, next string, err error) {
-	api, limit := v.api(), f.Limit
+	api, limit, patience := v.api(), f.Limit, searchTime
+	if f.Find != "" {
+		patience = progressEvery
+	}
 	for start := time.Now(); ; {
 		f.Limit = min(limit-len(found), longList)
 		list, err := api.Accounts(v.r.Context(), f)
@@ -172,7 +198,7 @@ func (v *visit) collect(f client.AccountFilter) (found []wire.Account, next stri
 			return nil, "", err
 		}
 		found, f.Cursor = append(found, list.Accounts...), list.NextCursor
-		if f.Cursor == "" || len(found) == limit || time.Since(start) > searchTime {
+		if f.Cursor == "" || len(found) == limit || time.Since(start) > patience {
 			return found, f.Cursor, nil
 		}
 	}

@@ -40,7 +40,6 @@ func TestSearchNamesATenant(t *testing.T) {
 		w.ListTakes = 2 * time.Second
 		p := w.SignIn(t, apitest.AdminKey)
 		p.Sees("/ui/accounts?search=zeta/crm", `href="/ui/accounts/zeta/crm"`, "Next page")
-		p.Sees("/ui/accounts?search=ta/crm", "Search on")
 	})
 }
 

@@ -59,6 +59,7 @@ func (v *visit) countByReading(f client.AccountFilter) (total accountTotal, _ er
 		if err != nil || !total.AtLeast || v.value("count") != "all" {
 			return total, err
 		}
+		v.report(progress{Text: "Counting: " + plural(total.N, "account") + " so far"})
 	}
 }
 

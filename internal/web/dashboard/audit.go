@@ -98,6 +98,7 @@ func (v *visit) audit() error {
 	if !ok && v.readsAudit() {
 		return v.show("audit", "Audit log", b)
 	}
+	v.mayTakeLong("Audit log")
 	var err error
 	if b.AuditPage, err = v.api().SearchAudit(v.r.Context(), search); err != nil {
 		return err

@@ -88,7 +88,7 @@ func (v *visit) overview() error {
 	b.First = len(st.Integrations) == 0 && !b.Partial
 	var dead, active []wire.Account
 	var more string
-	if sumOf(st).NeedsReauth > 0 || b.Partial { // finding them means reading every account
+	if sumOf(st).NeedsReauth > 0 || b.Partial {
 		if dead, more, err = v.collect(client.AccountFilter{State: wire.StateNeedsReauth, Limit: longList}); err != nil {
 			return err
 		}

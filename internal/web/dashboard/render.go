@@ -58,6 +58,7 @@ type frame struct {
 	Wrong    string
 	Faults   map[string]string // see [visit]
 	AsOf     wire.Time         // when the data of the page was read
+	Begun    bool              // the top of the page has been sent; see [visit.report]
 	Body     any
 }
 
@@ -77,10 +78,14 @@ type fault struct{ Name, Text string }
 
 // render answers with a page.
 func (v *visit) render(status int, page, title string, body any) {
+	v.d.write(v.w, v.r, status, v.frame(page, title, body))
+}
+
+func (v *visit) frame(page, title string, body any) frame {
 	f := frame{Title: title, Page: page, Menu: v.menu(), Key: v.key.Name, Scope: scopeOf(v.key), Token: v.session.Token, Notice: v.notice, Wrong: v.wrong, Faults: v.faults, AsOf: wire.At(time.Now()), Body: body}
 	f.visit, f.Subtitle, f.Above = v, v.subtitle, v.above(f.Menu)
-	f.Repeated = repeatNotices[v.value("again")]
-	if page == "search" {
+	f.Repeated, f.Begun = repeatNotices[v.value("again")], v.slow.begun
+	if v.r.URL.Path == "/ui/search" {
 		f.Search = v.value("q")
 	}
 	if f.Key == "" {
@@ -89,7 +94,7 @@ func (v *visit) render(status int, page, title string, body any) {
 	if f.Notice == "" {
 		f.Notice = notices[v.value("done")]
 	}
-	v.d.write(v.w, v.r, status, f)
+	return f
 }
 
 // show answers with a page that was found.
@@ -114,9 +119,11 @@ func (d *Dashboard) write(w http.ResponseWriter, r *http.Request, status int, f 
 		http.Error(w, "This page does not render. The log says why.", http.StatusInternalServerError)
 		return
 	}
-	pageHeaders(w.Header())
-	w.Header().Set("Content-Length", strconv.Itoa(b.Len()))
-	w.WriteHeader(status)
+	if !f.Begun {
+		pageHeaders(w.Header())
+		w.Header().Set("Content-Length", strconv.Itoa(b.Len()))
+		w.WriteHeader(status)
+	}
 	_, _ = w.Write(b.Bytes()) // a browser that has gone needs no answer
 }
 

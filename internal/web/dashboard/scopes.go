@@ -1,18 +1,13 @@
 package dashboard
 
 import (
-	"context"
-	"net/http"
 	"slices"
-	"time"
 
+	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/wire"
 )
 
 var scopeRoutes = routes{"GET /ui/scopes": (*visit).scopes}
-
-// scopesTimeout bounds the review, which reads every account.
-const scopesTimeout = 25 * time.Second
 
 // scopesBody is the content of the page that reviews scopes.
 type scopesBody struct {
@@ -52,13 +47,13 @@ func (v *visit) reviewsScopes() bool { return v.can(wire.PermAdmin) && v.key.Eve
 
 // scopes answers GET /ui/scopes.
 func (v *visit) scopes() error {
-	ctx, cancel := context.WithTimeout(v.r.Context(), scopesTimeout)
-	defer cancel()
+	v.mayTakeLong("Scopes")
 	b := scopesBody{Integration: v.value("integration")}
-	review, err := v.api().ReviewScopes(ctx, b.Integration, nil)
-	if err != nil && ctx.Err() != nil {
-		return &problem{http.StatusServiceUnavailable, "The accounts could not all be read in time for this page. The command grantd scopes has no such limit."}
-	}
+	st, _ := v.health() // without it, the progress has no total
+	total, _ := totalFromStatus(st, client.AccountFilter{Integration: b.Integration})
+	review, err := v.api().ReviewScopes(v.r.Context(), b.Integration, func(accounts int) {
+		v.report(progress{"Reviewing scopes: " + plural(accounts, "account") + " so far", accounts, total})
+	})
 	if err != nil {
 		return err
 	}

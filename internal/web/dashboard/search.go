@@ -50,11 +50,9 @@ func (v *visit) search() error {
 	if b.Text == "" || !v.can(wire.PermAccountsRead) {
 		return v.show("search", "Search", b)
 	}
+	v.mayTakeLong("Search")
 	var err error
 	if b.Tenants, err = v.findTenants(client.TenantFilter{Search: b.Text, Limit: resultsOfAKind}); err != nil {
-		return err
-	}
-	if err := v.searchAccounts(&b); err != nil {
 		return err
 	}
 	if b.Integrations, err = v.integrationList(); err != nil {
@@ -62,6 +60,9 @@ func (v *visit) search() error {
 	}
 	b.Integrations = slices.DeleteFunc(b.Integrations, func(in wire.Integration) bool { return !b.matches(in.ID, in.Provider, in.ClientID) })
 	if b.Keys, err = v.keysWhere(func(k wire.Key) bool { return b.matches(k.ID, k.Name, k.Agent, k.User) }); err != nil {
+		return err
+	}
+	if err := v.searchAccounts(&b); err != nil {
 		return err
 	}
 	b.Cut = max(len(b.Users), len(b.Integrations), len(b.Keys)) > resultsOfAKind
@@ -72,7 +73,11 @@ func (v *visit) search() error {
 // searchAccounts finds accounts and their users. An account's record does not have its tenant's name, so the
 // accounts of matching tenants are added.
 func (v *visit) searchAccounts(b *searchBody) error {
-	found, next, _, err := v.find(client.AccountFilter{Find: b.Text, Limit: accountsAtOnce})
+	f := client.AccountFilter{Find: b.Text, Limit: accountsAtOnce}
+	found, next, _, err := v.find(f)
+	if err == nil && len(found) == 0 && b.Empty() { // there is nothing to show yet
+		found, next, err = v.searchOn(f, found, next)
+	}
 	if err != nil {
 		return err
 	}

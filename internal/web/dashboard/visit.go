@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/subtle"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"sync/atomic"
@@ -21,6 +22,7 @@ type visit struct {
 	r       *http.Request
 	key     *access.Key
 	session session
+	slow    slowPage
 
 	knownStatus *wire.Status          // see [visit.health]
 	tenantNames map[string]string     // by id, see [visit.loadTenants]
@@ -118,7 +120,10 @@ func (t inProcess) RoundTrip(r *http.Request) (res *http.Response, err error) {
 	r.Header.Del("Authorization")
 	r.Header.Set("X-Request-Id", t.v.w.Header().Get("X-Request-Id")) // one id in all log lines
 	r.Header["X-Forwarded-For"], r.RemoteAddr = t.v.r.Header["X-Forwarded-For"], t.v.r.RemoteAddr
-	answer := &answer{header: http.Header{}, status: http.StatusOK}
+	if t.v.slow.title != "" {
+		r.Header.Set("Prefer", "processing")
+	}
+	answer := &answer{visit: t.v, header: http.Header{}, status: http.StatusOK}
 	defer func() { t.v.noteCall(r.Method, answer.status) }()
 	t.v.d.API(t.v.caller, answer, r)
 	return &http.Response{
@@ -129,6 +134,7 @@ func (t inProcess) RoundTrip(r *http.Request) (res *http.Response, err error) {
 
 // answer is an http.ResponseWriter that keeps the answer.
 type answer struct {
+	visit  *visit // shows the progress that interim answers report
 	header http.Header
 	status int
 	body   bytes.Buffer
@@ -138,7 +144,15 @@ type answer struct {
 func (a *answer) Header() http.Header { return a.header }
 
 // WriteHeader implements http.ResponseWriter.
-func (a *answer) WriteHeader(status int) { a.status = status }
+func (a *answer) WriteHeader(status int) {
+	if status != http.StatusProcessing {
+		a.status = status
+		return
+	}
+	p := progress{Text: "Searching…"}
+	_, _ = fmt.Sscanf(a.header.Get("Progress"), "%d/%d", &p.Done, &p.Total) // without numbers, the bar shows only activity
+	a.visit.report(p)
+}
 
 // Write implements http.ResponseWriter.
 func (a *answer) Write(b []byte) (int, error) { return a.body.Write(b) }
