@@ -61,7 +61,10 @@ or cut off.`,
 				}
 				filter.Tenant, filter.Account, _ = strings.Cut(account, "/")
 			}
-			return c.ExportAudit(ctx, filter, in.Stdout)
+			bar, w := in.progressBelowOutput()
+			defer bar.stop()
+			bar.say("reading the audit log")
+			return c.ExportAudit(ctx, filter, w)
 		},
 	}
 }
@@ -117,7 +120,10 @@ input, the command checks that the cluster has signed that export. With --signed
 			if err != nil {
 				return err
 			}
+			bar := in.progress()
+			bar.say("checking the audit log")
 			v, err := c.VerifyAudit(ctx)
+			bar.stop()
 			if err != nil {
 				return err
 			}

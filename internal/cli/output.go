@@ -130,7 +130,7 @@ func listCommand[T any](c command, list func(*client.Client, *input) listing[T])
 		flags.register(fs)
 	}
 	c.call = func(ctx context.Context, in *input, api *client.Client) error {
-		return list(api, in).print(ctx, in.Stdout, flags)
+		return list(api, in).print(ctx, in, flags)
 	}
 	return c
 }
@@ -142,16 +142,19 @@ type sink[T any] interface {
 	end(next string) error
 }
 
-func (l listing[T]) print(ctx context.Context, w io.Writer, f listFlags) error {
+func (l listing[T]) print(ctx context.Context, in *input, f listFlags) error {
 	if f.limit < 0 {
 		return usagef("--limit %d is negative", f.limit)
 	}
+	bar, w := in.progressBelowOutput()
+	defer bar.stop()
 	var out sink[T] = &tableSink[T]{l, newTable(w, l.header...)}
 	if f.json {
 		out = &jsonSink[T]{member: l.member, w: w}
 	}
 	cursor, printed := f.cursor, 0
-	for {
+	for page := 1; ; page++ {
+		bar.say("reading page %d, %d found", page, printed)
 		size := pageSize
 		if f.limit > 0 {
 			size = min(size, f.limit-printed)

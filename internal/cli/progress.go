@@ -1,8 +1,10 @@
 package cli
 
 import (
+	"bytes"
 	"fmt"
 	"io"
+	"os"
 	"strings"
 	"sync"
 	"time"
@@ -17,9 +19,11 @@ type progressBar struct {
 
 	mu    sync.Mutex
 	state progressState
+	// activity is shown instead of a bar if the amount of work is not known.
+	activity string
 
-	screen  sync.Mutex
-	cleared bool // the line was cleared since it was drawn
+	screen sync.Mutex
+	drawn  string // what the line shows now
 }
 
 type progressState struct {
@@ -29,6 +33,7 @@ type progressState struct {
 
 const (
 	progressInterval = 80 * time.Millisecond
+	progressDelay    = 500 * time.Millisecond
 	progressWidth    = 30
 	// clearLine moves to the start of the line and empties it (ECMA-48 EL).
 	clearLine = "\r\x1b[K"
@@ -59,6 +64,72 @@ func (b *progressBar) set(what string, done, total int) {
 	b.state = progressState{what, done, total}
 }
 
+// say describes work whose amount is not known. The text appears, with the time so far, if the work is slow.
+func (b *progressBar) say(format string, args ...any) {
+	if b == nil {
+		return
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.activity = fmt.Sprintf(format, args...)
+}
+
+// line returns what is shown when the work has taken some time; empty: nothing.
+func (b *progressBar) line(taken time.Duration) string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	switch {
+	case b.state.total > 0:
+		return b.state.String()
+	case b.activity != "" && taken >= progressDelay:
+		return fmt.Sprintf("%s (%s)", b.activity, taken.Round(time.Second))
+	}
+	return ""
+}
+
+// progressBelowOutput starts a progress bar, and returns the standard output to use while it is drawn. There is no
+// bar if the output goes to another program, which may write to the same terminal.
+func (in *input) progressBelowOutput() (*progressBar, io.Writer) {
+	if !in.StderrTerminal || !in.StdoutTerminal && !writesToFile(in.Stdout) {
+		return nil, in.Stdout
+	}
+	bar := in.progress()
+	if !in.StdoutTerminal {
+		return bar, in.Stdout
+	}
+	return bar, &aboveBar{bar: bar, w: in.Stdout}
+}
+
+func writesToFile(w io.Writer) bool {
+	f, ok := w.(*os.File)
+	if !ok {
+		return false
+	}
+	info, err := f.Stat()
+	return err == nil && info.Mode().IsRegular()
+}
+
+// aboveBar holds back an unfinished line, because the bar would erase it. The output must end with a newline.
+type aboveBar struct {
+	bar  *progressBar
+	w    io.Writer
+	rest []byte
+}
+
+// Write implements io.Writer.
+func (a *aboveBar) Write(p []byte) (n int, err error) {
+	end := bytes.LastIndexByte(p, '\n') + 1
+	if end > 0 {
+		err = a.bar.above(func() error {
+			_, err := a.w.Write(append(a.rest, p[:end]...))
+			return err
+		})
+		a.rest = a.rest[:0]
+	}
+	a.rest = append(a.rest, p[end:]...)
+	return len(p), err
+}
+
 // above runs write, whose lines appear above the bar.
 func (b *progressBar) above(write func() error) error {
 	if b == nil {
@@ -66,9 +137,16 @@ func (b *progressBar) above(write func() error) error {
 	}
 	b.screen.Lock()
 	defer b.screen.Unlock()
-	_, _ = io.WriteString(b.w, clearLine)
-	b.cleared = true
+	b.show("")
 	return write()
+}
+
+// show replaces the line. The caller holds the lock of the screen.
+func (b *progressBar) show(line string) {
+	if line != b.drawn {
+		_, _ = io.WriteString(b.w, clearLine+line)
+		b.drawn = line
+	}
 }
 
 // stop removes the bar and returns when nothing more will be drawn.
@@ -84,24 +162,16 @@ func (b *progressBar) draw() {
 	defer close(b.done)
 	tick := time.NewTicker(progressInterval)
 	defer tick.Stop()
-	var drawn progressState
-	for {
+	for begun, quit := time.Now(), false; !quit; {
+		line := ""
 		select {
 		case <-b.quit:
-			if drawn.total > 0 {
-				_, _ = io.WriteString(b.w, clearLine)
-			}
-			return
+			quit = true
 		case <-tick.C:
+			line = b.line(time.Since(begun))
 		}
-		b.mu.Lock()
-		now := b.state
-		b.mu.Unlock()
 		b.screen.Lock()
-		if (now != drawn || b.cleared) && now.total > 0 {
-			_, _ = io.WriteString(b.w, clearLine+now.String())
-			drawn, b.cleared = now, false
-		}
+		b.show(line)
 		b.screen.Unlock()
 	}
 }

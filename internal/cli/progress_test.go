@@ -2,6 +2,8 @@ package cli
 
 import (
 	"bytes"
+	"context"
+	"regexp"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -49,5 +51,26 @@ func TestProgressBarIsNeverLongerThanItsWidth(t *testing.T) {
 		if n := strings.Count(s.String(), "#") + strings.Count(s.String(), "-"); n < progressWidth || n > progressWidth+1 {
 			t.Errorf("%+v: %s", s, s)
 		}
+	}
+}
+
+func TestOnlyASlowListOnATerminalShowsProgress(t *testing.T) {
+	const whole = "{\n  \"all\": [\n    1,\n    1\n  ],\n  \"next_cursor\": \"\"\n}\n"
+	erased := regexp.MustCompile(".*" + regexp.QuoteMeta(clearLine))
+	for _, tc := range []struct {
+		page           time.Duration
+		terminal, want bool
+	}{{time.Second, true, true}, {time.Second, false, false}, {100 * time.Millisecond, true, false}} {
+		synctest.Test(t, func(t *testing.T) {
+			var screen bytes.Buffer
+			in := &input{Env: Env{Stdout: &screen, Stderr: &screen, StdoutTerminal: tc.terminal, StderrTerminal: true}}
+			err := listing[int]{member: "all", page: func(_ context.Context, cursor string, _ int) ([]int, string, error) {
+				time.Sleep(tc.page)
+				return []int{1}, map[string]string{"": "second"}[cursor], nil
+			}}.print(t.Context(), in, listFlags{json: true})
+			if got := screen.String(); err != nil || strings.Contains(got, "reading page 2, 1 found") != tc.want || erased.ReplaceAllString(got, "") != whole {
+				t.Errorf("%+v: %q, %v", tc, got, err)
+			}
+		})
 	}
 }
