@@ -55,6 +55,8 @@ type Config struct {
 	Pause time.Duration
 	// Rests reports whether an account is written as a resting one.
 	Rests func(number int) bool
+	// Vary may be nil. Otherwise it changes an account before its tokens are sealed.
+	Vary func(number int, a *model.Account)
 	// Written counts the accounts.
 	Written *atomic.Int64
 }
@@ -252,6 +254,9 @@ func (f *filler) account(ctx context.Context, number int, due time.Time) (a mode
 		a.LastRefreshAt = a.NextRefreshAt.Add(-restPeriod - time.Hour)
 		a.ExpiresAt = a.LastRefreshAt.Add(f.like.ExpiresAt.Sub(f.like.LastRefreshAt))
 		a.Resting, a.UsedUntil = true, a.LastRefreshAt.AddDate(-1, 0, 0)
+	}
+	if f.Vary != nil {
+		f.Vary(number, &a)
 	}
 	a.ImportedHash, a.ImportedTokenID = a.HashOf(refresh), make([]byte, len(a.ImportedTokenID))
 	_, _ = rand.Read(a.ImportedTokenID) // never fails
