@@ -23,7 +23,7 @@ type fsm struct {
 	members *notifier                            // of a changed configuration
 	grown   *notifier                            // of new events in the outbox
 	snaps   *snapshots
-	trimmer *earlyTrimmer
+	trim    func(last *raft.Log)
 	reopen  func()      // see Host.reopen
 	leases  *leaseHooks // nil if the group has no read leases
 }
@@ -63,7 +63,7 @@ func (f *fsm) ApplyBatch(entries []*raft.Log) []any {
 		f.grown.notify()
 	}
 	f.pending.answer(entries, results)
-	f.trimmer.applied(entries[len(entries)-1])
+	f.trim(entries[len(entries)-1])
 	return make([]any, len(entries))
 }
 

@@ -27,7 +27,7 @@ type Group struct {
 	beats           *heartbeats    // nil on a single node
 	state           *storage.Group
 	fsm             *fsm
-	trimmer         *earlyTrimmer
+	conf            decodedConf
 	promises        *promises
 	logs            *logStore
 	snaps           *snapshots
@@ -75,8 +75,7 @@ func newGroup(id uint16, h *Host) *Group {
 		changed = &h.metaChanged // KV.OnChange outlives the group
 	}
 	g.snaps = &snapshots{state: g.state, spool: h.spool, gate: &g.store, turns: h.exports, ended: g.leaving}
-	g.trimmer = &earlyTrimmer{state: g.state}
-	g.fsm = &fsm{state: g.state, trimmer: g.trimmer, db: h.cfg.DB, pending: g.pending, changed: changed, members: g.members, grown: h.outboxGrown(id), snaps: g.snaps, reopen: func() { h.reopen(g) }}
+	g.fsm = &fsm{state: g.state, trim: g.trimEarly, db: h.cfg.DB, pending: g.pending, changed: changed, members: g.members, grown: h.outboxGrown(id), snaps: g.snaps, reopen: func() { h.reopen(g) }}
 	return g
 }
 

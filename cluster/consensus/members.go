@@ -1,14 +1,17 @@
 package consensus
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/storage"
 )
 
 // Members are the nodes of a group, in order of their names.
@@ -50,7 +53,34 @@ func (g *Group) Members() (Members, error) {
 	if len(a.Conf) == 0 {
 		return Members{}, nil
 	}
-	return membersOf(a.ConfIndex, raft.DecodeConfiguration(a.Conf)), nil
+	return membersOf(a.ConfIndex, g.conf.of(a)), nil
+}
+
+// decodedConf remembers the newest configuration, because each write and each read lease needs it.
+type decodedConf struct{ newest atomic.Pointer[confAndBytes] }
+
+type confAndBytes struct {
+	raft.Configuration
+	encoded []byte
+}
+
+// of returns the configuration of a state. It is shared, and must not be changed.
+func (d *decodedConf) of(a storage.Applied) raft.Configuration {
+	if len(a.Conf) == 0 {
+		return raft.Configuration{}
+	}
+	c := d.newest.Load()
+	if c == nil || !bytes.Equal(c.encoded, a.Conf) {
+		c = &confAndBytes{raft.DecodeConfiguration(a.Conf), a.Conf}
+		d.newest.Store(c)
+	}
+	return c.Configuration
+}
+
+// servers returns the voters and learners, as far as the log is applied.
+func (g *Group) servers() []raft.Server {
+	a, _ := g.state.Applied() // An open group has it in memory.
+	return g.conf.of(a).Servers
 }
 
 // ConfirmMembers returns the members at some time after the call. It commits an empty

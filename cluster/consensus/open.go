@@ -152,7 +152,6 @@ func (h *Host) startRaft(g *Group, log *storage.Log) error {
 		return errors.Join(err, closeTransport(trans))
 	}
 	g.logs = logs
-	g.trimmer.log = logs
 	if err := g.openLeases(trans); err != nil {
 		return errors.Join(err, closeTransport(trans))
 	}
