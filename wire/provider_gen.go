@@ -415,7 +415,7 @@ type Provider struct {
 	// The members `refused`, `forbidden`, `limited`, `unavailable` and `misconfigured` are lists. Each
 	// element is an error code, or an HTTP status written as `http_440`. These lists never apply to the
 	// token endpoint. The codes in the entry's `terminal_errors` count as `refused` too. The manual's
-	// page on refusals says which other fields apply to the API.
+	// page on the catalogue says which other fields apply to the API.
 	APIErrors *APIErrors `json:"api_errors,omitempty"`
 	// The header in which the provider says how long to wait before the next request. grantd reads it
 	// in addition to `Retry-After`.
