@@ -94,6 +94,8 @@ func Start(t testing.TB) *Server {
 			r.Header.Set("Ahead", time.Duration(s.ahead.Load()).String())
 			s.changeQuery(r)
 			service.ServeHTTP(w, r)
+		case http.StatusOK: // as a proxy that wants a sign-in
+			_, _ = fmt.Fprintf(w, "<html>%s</html>", code)
 		case Away:
 			panic(http.ErrAbortHandler)
 		default:

@@ -65,7 +65,10 @@ const (
 func Open(ctx context.Context, c Config) (*Store, error) {
 	options := []func(*config.LoadOptions) error{
 		config.WithRetryer(func() aws.Retryer {
-			return retry.NewStandard(func(o *retry.StandardOptions) { o.MaxAttempts, o.MaxBackoff = tries, longestPause })
+			return retry.NewStandard(func(o *retry.StandardOptions) {
+				o.MaxAttempts, o.MaxBackoff = tries, longestPause
+				o.Backoff = retry.NewExponentialJitterBackoff(o.MaxBackoff) // With the default, all attempts end within two seconds.
+			})
 		}),
 		// Some compatible services do not know the checksums that AWS's client adds otherwise.
 		// Chunks are named by their content, and manifests are signed.
