@@ -113,7 +113,7 @@ func (a *api) exportAudit(req *request) error {
 		return out.Add(wire.AuditEntry(e))
 	})
 	if err != nil {
-		return err
+		return cmp.Or(req.r.Context().Err(), err) // A caller who has left is no fault of the node.
 	}
 	return out.Close(signs)
 }
