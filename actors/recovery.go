@@ -20,8 +20,8 @@ import (
 //   - without an entry in the schedule, as earlier versions left them.
 //
 // It also finds active accounts that need an entry and have none, or a later one: those of versions
-// that neither verified credentials nor announced their end, and those whose provider's entry has a
-// facts_request since.
+// that neither verified credentials nor announced their end, those whose provider's entry has a
+// facts_request since, and those that began to rest under other settings.
 
 // recovery searches the shards of this node for such accounts. Methods may be called
 // concurrently, except run.
@@ -110,6 +110,9 @@ func (sh *shard) mayHoldRecovering(edited map[string]bool, all bool) bool {
 			return false
 		}
 		in := sh.sys.integration(c.Integration)
+		if c.Resting && (&schedule.Planner{Policy: &sh.sys.policy, Integration: in}).MayEndRests() {
+			return true
+		}
 		return c.State == model.StateNeedsReauth || c.State == model.StateActive && (schedule.ChecksKeys(in) || in.Entry.AccessTokenLifetime > schedule.ExpiryWarningLead)
 	})
 }

@@ -226,3 +226,39 @@ func TestAYearOfRestWithRestartsLosesNoGrant(t *testing.T) {
 		r.kept()
 	})
 }
+
+func TestRestFollowsChangedSettings(t *testing.T) {
+	for name, c := range map[string]struct {
+		entry     func(*catalog.Provider)
+		interval  time.Duration
+		refreshed bool
+	}{
+		"turned off":               {entry: func(e *catalog.Provider) { e.RestAfter = 0 }, refreshed: true},
+		"a short idle time":        {entry: func(e *catalog.Provider) { e.RefreshTokenIdle = 10 * time.Minute }, refreshed: true},
+		"a short lifetime":         {entry: func(e *catalog.Provider) { e.RefreshTokenLifetime = 10 * time.Minute }, refreshed: true},
+		"a long idle time":         {entry: func(e *catalog.Provider) { e.RefreshTokenIdle = 100 * time.Hour }},
+		"a shorter interval":       {interval: 5 * time.Minute, refreshed: true},
+		"nearly the same interval": {interval: 24*time.Hour - time.Second},
+	} {
+		t.Run(name, func(t *testing.T) {
+			bubble(t, func(t *testing.T, r *rig) {
+				refs, _ := r.restingCustomers(3)
+				changed := time.Now()
+				if c.entry != nil {
+					r.ints.edit(func(in *registry.Integration) { c.entry(&in.Entry); in.Version++ })
+					r.system.Resume("demo")
+				} else {
+					r.stop()
+					r.policy.RestInterval = c.interval
+					r.start()
+				}
+				time.Sleep(time.Minute)
+				for _, ref := range refs {
+					if a := r.get(ref); a.LastRefreshAt.Before(changed) == c.refreshed {
+						t.Errorf("the settings changed at %v, and the record is %+v", changed, a)
+					}
+				}
+			})
+		})
+	}
+}

@@ -91,7 +91,7 @@ func (p Policy) WithDefaults() Policy {
 	p.MaxWaiting = cmp.Or(p.MaxWaiting, 65536)
 	p.MaxActors = cmp.Or(p.MaxActors, 20_000)
 	p.PassivateAfter = cmp.Or(p.PassivateAfter, time.Minute)
-	p.RestInterval = cmp.Or(p.RestInterval, 24*time.Hour)
+	p.RestInterval = cmp.Or(p.RestInterval, MaxRestInterval)
 	p.VerifyEvery = cmp.Or(p.VerifyEvery, 24*time.Hour)
 	p.RefreshTokenWarning = cmp.Or(p.RefreshTokenWarning, 7*24*time.Hour)
 	return p
@@ -112,3 +112,6 @@ func (p Policy) Validate() error {
 	}
 	return nil
 }
+
+// MaxRestInterval is the default of Policy.RestInterval, and the most that the configuration accepts.
+const MaxRestInterval = 24 * time.Hour

@@ -54,6 +54,12 @@ func (p *Planner) restAfter() time.Duration {
 	return cmp.Or(p.Integration.Entry.RestAfter, p.Policy.RestAfter)
 }
 
+// MayEndRests reports whether an account that began to rest under other settings could be unplanned now.
+func (p *Planner) MayEndRests() bool {
+	withRefreshToken := &model.Account{Kind: model.KindOAuth2, RefreshToken: model.Sealed{0}}
+	return p.restAfter() == 0 || p.Integration.LongestRest(withRefreshToken, p.Policy.RestInterval, p.Now) < policy.MaxRestInterval
+}
+
 // PlanAfterClaim has the shard's leader look what became of a new claim: when its request has ended, early
 // in the time for which the provider accepts a used refresh token, or when the access token expires.
 func (p *Planner) PlanAfterClaim(a *model.Account) {
@@ -144,8 +150,13 @@ func (p *Planner) PlanAfterCheck(a *model.Account, when Recheck, f *model.Failur
 	}
 }
 
-// IsUnplanned reports whether an active account whose credential is never replaced lacks the entry that it needs.
+// IsUnplanned reports whether an active account lacks the entry that it needs: one whose credential is never
+// replaced, or one that rests for longer than the present settings allow.
 func (p *Planner) IsUnplanned(a *model.Account) bool {
+	if a.Resting && a.Claim == nil && a.Failures == 0 {
+		rest := p.Integration.LongestRest(a, p.Policy.RestInterval, a.LastRefreshAt)
+		return p.restAfter() == 0 || a.NextRefreshAt.Sub(a.LastRefreshAt) > rest+p.Policy.CommitTimeout
+	}
 	if a.State != model.StateActive || a.Renews() || a.Claim != nil {
 		return false
 	}
