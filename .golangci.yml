@@ -21,6 +21,9 @@ linters:
   exclusions:
     generated: lax
     rules:
+      # Exports stay readable with the X25519 and SSH keys, and with the versions of age, that operators have.
+      - linters: [staticcheck]
+        text: "SA1019: filippo.io/age.*post-quantum"
       - path: _test\.go$|^tests/|/apitest/
         linters: [bodyclose, errcheck, unparam]
       - text: return value of `.*\.(Close|SetDeadline|SetReadDeadline)`
