@@ -39,6 +39,9 @@ func (a *account) commitOutcome(j *job) {
 		return
 	}
 	sys.failpoint(PointSettling)
+	if j.scheduled {
+		defer sys.load.CommitOutcome()()
+	}
 	span := j.traceCommit("commit outcome")
 	err := a.commit(d)
 	if span.End(); err != nil {

@@ -27,6 +27,11 @@ const (
 	// enoughRefreshes keep a node busy. More of them only delay everything else, in the end also the
 	// heartbeats of raft.
 	enoughRefreshes = 64
+	// Go has no priorities, so a caller with a valid token waits for a processor behind the scheduled refreshes
+	// that are writing. Those are limited to minScheduledWrites, or to more on a node with many processors. A
+	// slow disk or network gets one for each writeSpacing of its latency, so that it does not limit their rate.
+	minScheduledWrites, scheduledWritesPerProcessor = 32, 10
+	writeSpacing                                    = 500 * time.Microsecond
 	// LoadWindow is for how long the shortest wait is looked for.
 	LoadWindow = 40 * time.Millisecond
 	// overloadCooldown is for how long after a refusal the node is stricter: half the delay, and a
@@ -45,6 +50,7 @@ type Load struct {
 	waiting atomic.Int64 // callers that give way, messages on their way to an actor, and claims being committed
 	// scheduled is how many of those belong to refreshes for which no caller waits.
 	scheduled atomic.Int64
+	outcomes  atomic.Int64 // of scheduled refreshes, being committed
 
 	mu                           sync.Mutex
 	schedLatency, mailbox, claim windowedMin
@@ -136,6 +142,12 @@ func (l *Load) Commit(scheduled bool) (ended func()) {
 	}
 }
 
+// CommitOutcome counts the outcome of a scheduled refresh until the function that it returns is called.
+func (l *Load) CommitOutcome() (ended func()) {
+	l.outcomes.Add(1)
+	return func() { l.outcomes.Add(-1) }
+}
+
 // Refuses says why the node does not take on one more refresh; nil: it does. delay is how much
 // longer than on an idle node a refresh may wait.
 func (l *Load) Refuses(delay time.Duration, now time.Time) *model.Unavailable {
@@ -159,7 +171,12 @@ func (l *Load) Refuses(delay time.Duration, now time.Time) *model.Unavailable {
 }
 
 // Full reports whether so many refreshes wait that no scheduled one should join them.
-func (l *Load) Full() bool { return l.waiting.Load() >= enoughRefreshes }
+func (l *Load) Full() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	most := max(minScheduledWrites, scheduledWritesPerProcessor*int64(runtime.GOMAXPROCS(0)), int64(l.idle/writeSpacing))
+	return l.waiting.Load() >= enoughRefreshes || l.scheduled.Load()+l.outcomes.Load() >= most
+}
 
 // Admit decides on a caller's refresh after everything that the node has begun could go on. It says
 // why the refresh must not begin; nil: it may. underWay reports whether the account is at work
