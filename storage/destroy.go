@@ -108,11 +108,11 @@ func (g *Group) reachedBefore() (Position, error) {
 }
 
 // Exists reports whether the node holds a log or a state of the group.
-func (g *Group) Exists() (bool, error) { return g.has(tagLog, tagState) }
+func (g *Group) Exists() (bool, error) { return g.has(tagState, tagLog) }
 
 // Known reports whether the node has anything of the group, even if only stable values.
 // Then it has run the group before.
-func (g *Group) Known() (bool, error) { return g.has(tagLog, tagState, tagStable) }
+func (g *Group) Known() (bool, error) { return g.has(tagState, tagLog, tagStable) }
 
 // has reports whether the group has keys with one of the tags.
 func (g *Group) has(tags ...byte) (bool, error) {
@@ -149,6 +149,11 @@ const maxGroup = 1<<16 - 1
 
 // nextGroup returns the first group from from on that has keys with the tag.
 func (db *DB) nextGroup(tag byte, from uint16) (id uint16, ok bool, err error) {
+	if tag == tagLog { // An iterator would first pass all entries that were trimmed lately.
+		if log := db.Group(from).log.Load(); log != nil && log.FirstIndex() != 0 {
+			return from, true, nil
+		}
+	}
 	it, err := db.pdb.NewIter(&pebble.IterOptions{LowerBound: appendGroup(nil, tag, from), UpperBound: []byte{tag + 1}})
 	if err != nil {
 		return 0, false, fmt.Errorf("look for groups: %w", err)
