@@ -32,6 +32,8 @@ const (
 	tenantAccounts = 100
 	// startPause is the time that the nodes get for their start before the first refresh is due.
 	startPause = 10 * time.Second
+	// catchUpStep is for how long no refresh must be late for the nodes to have caught up.
+	catchUpStep = 4 * time.Second
 	// sampled is how many tokens are asked for, unless that takes longer than sampleTime.
 	sampled, sampleTime = 1000, 30 * time.Second
 )
@@ -125,7 +127,7 @@ func Scale(ctx context.Context, c ScaleConfig) (r ScaleReport, err error) {
 	}
 	defer func() { err = errors.Join(err, m.end()) }()
 	r = ScaleReport{Machine: thisMachine(), Accounts: c.Accounts, InUsePercent: 100 - c.UnusedPercent}
-	for _, step := range []func(context.Context, ScaleConfig, *nodeManager) error{r.fill, r.watch, r.sample, r.wake, r.restart} {
+	for _, step := range []func(context.Context, ScaleConfig, *nodeManager) error{r.fill, r.catchUp, r.watch, r.sample, r.wake, r.restart} {
 		if err := step(ctx, c, m); err != nil {
 			return r, err
 		}
@@ -188,10 +190,28 @@ func (r *ScaleReport) fill(ctx context.Context, c ScaleConfig, m *nodeManager) e
 	}
 }
 
-// watch measures the nodes while they refresh.
-func (r *ScaleReport) watch(ctx context.Context, c ScaleConfig, m *nodeManager) error {
+// late is the histogram of how late scheduled refreshes begin.
+const late = "grantd_refresh_lateness_seconds"
+
+// catchUp lets the nodes do the refreshes that became due while the stores were still being filled. Nodes that
+// cannot keep up get as long as they are watched.
+func (r *ScaleReport) catchUp(ctx context.Context, c ScaleConfig, m *nodeManager) error {
 	c.Progress(Progress{"wait for refreshes", 0, 1})
 	sleepUntil(ctx, r.due)
+	for before, end := 0.0, time.Now().Add(c.Watch); time.Now().Before(end); {
+		sleepUntil(ctx, time.Now().Add(min(c.Watch, catchUpStep)))
+		now, err := m.usage(ctx)
+		overdue := now[late+"_count"] - now[late+`_bucket{le="1"}`]
+		if err != nil || overdue == before {
+			return err
+		}
+		before = overdue
+	}
+	return nil
+}
+
+// watch measures the nodes while they refresh.
+func (r *ScaleReport) watch(ctx context.Context, c ScaleConfig, m *nodeManager) error {
 	before, err := m.usage(ctx)
 	if err != nil {
 		return err
@@ -207,7 +227,6 @@ func (r *ScaleReport) watch(ctx context.Context, c ScaleConfig, m *nodeManager) 
 	}
 	seconds := time.Since(begin).Seconds()
 	grown := func(name string) float64 { return after[name] - before[name] }
-	const late = "grantd_refresh_lateness_seconds"
 	refreshes := grown(late + "_count")
 	r.RefreshesPerSecond = refreshes / seconds
 	r.LateMeanSeconds = grown(late+"_sum") / max(refreshes, 1)

@@ -16,9 +16,14 @@ import (
 // wakeCallers is how many tokens the job asks for at the same time.
 const wakeCallers = 128
 
+// wakePatience is for how long the job asks again, once a second, for a token that it did not get.
+const wakePatience = time.Minute
+
 // Woken is the result of a job that asks for the tokens of resting accounts, as a nightly sync does.
 type Woken struct {
 	Accounts int `json:"accounts"`
+	// Repeated counts the accounts whose first request failed, as it does at an overloaded node.
+	Repeated int `json:"repeated"`
 	// Failed counts the accounts for which the job got no token that the provider accepts.
 	Failed     int     `json:"failed"`
 	Seconds    float64 `json:"seconds"`
@@ -31,7 +36,7 @@ func (r *ScaleReport) wake(ctx context.Context, c ScaleConfig, m *nodeManager) e
 		return nil
 	}
 	var callers errgroup.Group
-	var failed atomic.Int64
+	var failed, repeated atomic.Int64
 	callers.SetLimit(wakeCallers)
 	waits, begin := make([]time.Duration, c.Wake), time.Now()
 	for account, asked := 0, 0; asked < c.Wake && ctx.Err() == nil; account++ {
@@ -44,6 +49,12 @@ func (r *ScaleReport) wake(ctx context.Context, c ScaleConfig, m *nodeManager) e
 		callers.Go(func() error {
 			begin := time.Now()
 			t, err := m.api.Token(ctx, scaleRef(account).String(), 0)
+			if err != nil {
+				repeated.Add(1)
+			}
+			for err != nil && time.Since(begin) < wakePatience && sleepUntil(ctx, time.Now().Add(time.Second)) {
+				t, err = m.api.Token(ctx, scaleRef(account).String(), 0)
+			}
 			if *wait = time.Since(begin); err != nil || !m.env.provider.TokenLive(model.NewSecret(t.AccessToken.Reveal())) {
 				failed.Add(1)
 			}
@@ -52,7 +63,7 @@ func (r *ScaleReport) wake(ctx context.Context, c ScaleConfig, m *nodeManager) e
 	}
 	_ = callers.Wait() // failures are counted
 	slices.Sort(waits)
-	r.Woken = &Woken{Accounts: c.Wake, Failed: int(failed.Load()), Seconds: time.Since(begin).Seconds(), P99Seconds: waits[len(waits)*99/100].Seconds()}
+	r.Woken = &Woken{Accounts: c.Wake, Repeated: int(repeated.Load()), Failed: int(failed.Load()), Seconds: time.Since(begin).Seconds(), P99Seconds: waits[len(waits)*99/100].Seconds()}
 	return ctx.Err()
 }
 
@@ -60,6 +71,7 @@ func (r *ScaleReport) wake(ctx context.Context, c ScaleConfig, m *nodeManager) e
 func (w *Woken) write(out io.Writer) {
 	if w != nil {
 		fmt.Fprintf(out, "resting accounts woken\t%d of %d, in %.0f s\n", w.Accounts-w.Failed, w.Accounts, w.Seconds)
+		fmt.Fprintf(out, "asked for more than once\t%d\n", w.Repeated)
 		fmt.Fprintf(out, "their first token, p99\t%s\n", ms(1000*w.P99Seconds))
 	}
 }

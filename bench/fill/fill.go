@@ -33,7 +33,7 @@ const (
 	// entriesAtOnce is how many accounts are stored in one write.
 	entriesAtOnce = 256
 	// guess is the time for an account until one shard has been measured.
-	guess = 40 * time.Microsecond
+	guess = 50 * time.Microsecond
 	// restPeriod is the mean time between two refreshes of a resting account.
 	restPeriod = 21 * time.Hour
 	// scratchBytes is the size of the tables in memory in which a shard is put together.
