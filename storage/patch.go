@@ -57,16 +57,25 @@ func nextField(m []byte) (number protowire.Number, field, rest []byte) {
 		return 0, nil, nil
 	}
 	for {
-		next, _, n := protowire.ConsumeField(m[end:])
-		if n < 0 || next != number {
-			return number, m[:end], m[end:]
+		next, kind, tag := protowire.ConsumeTag(m[end:])
+		if tag < 0 || next != number {
+			break
 		}
-		end += n
+		n := protowire.ConsumeFieldValue(next, kind, m[end+tag:])
+		if n < 0 {
+			break
+		}
+		end += tag + n
 	}
+	return number, m[:end], m[end:]
 }
 
 // hasClaim reports whether the record of an account has a claim.
-func hasClaim(record []byte) (found bool) {
-	eachString(record, func(field protowire.Number, _ []byte) { found = found || field == fieldClaim })
-	return found
+func hasClaim(record []byte) bool {
+	for number := range byteFields(record) {
+		if number == fieldClaim {
+			return true
+		}
+	}
+	return false
 }
