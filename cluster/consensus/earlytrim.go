@@ -30,12 +30,12 @@ type matching interface {
 // extensions returns what the entry of a proposal carries besides its batch. The meta group writes too little to
 // gain from a short log.
 func (g *Group) extensions(p *proposal) []byte {
-	stored, _ := g.Progress()
 	servers := g.servers()
 	wires, ok := g.wires.(matching)
 	if !ok || len(servers) < 2 || g.id == MetaGroup {
 		return p.tag[:]
 	}
+	stored, _ := g.Progress()
 	for _, s := range servers {
 		if node := string(s.ID); node != g.node {
 			stored = min(stored, wires.Matched(node, g.pending.leading()))
