@@ -832,7 +832,7 @@ export type CreatedKey = {
   permissions: Array<("tokens:read" | "accounts:read" | "accounts:write" | "links:create" | "proxy" | "keys:mint" | "admin")>
   /** When the key was created. */
   created_at: (string | null)
-  /** The id of the API key that created this one, or `person:` and the name of a person who did so in the dashboard. It is absent for the admin key and for keys from earlier versions. */
+  /** The id of the API key that created this one, or `person:` and the name of a person who did so in the dashboard. It is absent for the admin key and for keys whose creator was not recorded. */
   created_by?: string
   /** When a node last accepted the key, a key that it has minted, or a session that it has made. A use on another node appears within a minute. It is absent if no use is recorded. */
   last_used_at?: string
@@ -1412,7 +1412,7 @@ export type Key = {
   expires_at: (string | null)
   /** When the key was created. */
   created_at: (string | null)
-  /** The id of the API key that created this one, or `person:` and the name of a person who did so in the dashboard. It is absent for the admin key and for keys from earlier versions. */
+  /** The id of the API key that created this one, or `person:` and the name of a person who did so in the dashboard. It is absent for the admin key and for keys whose creator was not recorded. */
   created_by?: string
   /** When a node last accepted the key, a key that it has minted, or a session that it has made. A use on another node appears within a minute. It is absent if no use is recorded. */
   last_used_at?: string
@@ -1573,7 +1573,7 @@ export type MintedKey = {
   permissions: Array<("tokens:read" | "accounts:read" | "accounts:write" | "links:create" | "proxy")>
   /** When the key was created. */
   created_at: (string | null)
-  /** The id of the API key that created this one, or `person:` and the name of a person who did so in the dashboard. It is absent for the admin key and for keys from earlier versions. */
+  /** The id of the API key that created this one, or `person:` and the name of a person who did so in the dashboard. It is absent for the admin key and for keys whose creator was not recorded. */
   created_by?: string
   /** When a node last accepted the key, a key that it has minted, or a session that it has made. A use on another node appears within a minute. It is absent if no use is recorded. */
   last_used_at?: string
@@ -2877,7 +2877,7 @@ export type TokenDetails = {
   proxy_only?: string
 }
 
-/** Says which work for an account is delayed, why, and until when. It is absent if nothing waits, and in the answers of a replica or of an earlier version. */
+/** Says which work for an account is delayed, why, and until when. It is absent if nothing waits, and in the answers of a replica. */
 export type Wait = {
   /** What waits: a `refresh`, the `check` of a credential that grantd cannot replace, or the handling of its `expiry`. Later versions can add kinds. */
   work: string

@@ -101,7 +101,7 @@ class AccountInfo:
     the calls that get, list or retry accounts return it."""
     wait: Wait | None = None
     """Says which work for an account is delayed, why, and until when. It is absent if nothing
-    waits, and in the answers of a replica or of an earlier version."""
+    waits, and in the answers of a replica."""
     last_refresh_at: datetime | None
     """When the last successful refresh happened. It is null before the first one."""
     failures: int
@@ -262,7 +262,7 @@ class MintedKey:
     """When the key was created."""
     created_by: str | None = None
     """The id of the API key that created this one, or `person:` and the name of a person who did so
-    in the dashboard. It is absent for the admin key and for keys from earlier versions."""
+    in the dashboard. It is absent for the admin key and for keys whose creator was not recorded."""
     last_used_at: datetime | None = None
     """When a node last accepted the key, a key that it has minted, or a session that it has made. A
     use on another node appears within a minute. It is absent if no use is recorded."""
@@ -432,7 +432,7 @@ class TokenDetails:
 @dataclass(frozen=True, kw_only=True)
 class Wait:
     """Says which work for an account is delayed, why, and until when. It is absent if nothing
-    waits, and in the answers of a replica or of an earlier version."""
+    waits, and in the answers of a replica."""
 
     work: str
     """What waits: a `refresh`, the `check` of a credential that grantd cannot replace, or the
