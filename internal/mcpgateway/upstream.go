@@ -91,6 +91,9 @@ func (u *upstream) handshake(ctx context.Context) (*session, error) {
 	if err != nil {
 		return nil, err
 	}
+	if a.offersModernVersion() { // The discovery has met a passing fault.
+		return &session{modern: true, version: modernVersion}, nil
+	}
 	result, err := a.result(methodInitialize)
 	if refused, ok := errors.AsType[*rpcError](err); ok {
 		err = serverProblem("refused the handshake: %v", refused)
@@ -113,7 +116,7 @@ func (u *upstream) discover(ctx context.Context) (modern bool, err error) {
 	s, req := &session{modern: true, version: modernVersion}, request{method: methodDiscover}
 	a, err := u.roundTrip(probe, s, req)
 	// A server that refuses a version and offers the same one may be in the middle of an upgrade.
-	if e := a.response.Error; e != nil && e.Code == codeUnsupportedVersion && slices.Contains(asTexts(asObject(e.Data)["supported"]), modernVersion) {
+	if a.offersModernVersion() {
 		a, err = u.roundTrip(probe, s, req)
 	}
 	if _, odd := errors.AsType[*problem](err); odd || err != nil && probe.Err() != nil {
@@ -123,6 +126,12 @@ func (u *upstream) discover(ctx context.Context) (modern bool, err error) {
 		return false, err
 	}
 	return slices.Contains(asTexts(a.response.Result["supportedVersions"]), modernVersion), nil
+}
+
+// offersModernVersion reports whether the server has refused a request's version, and supports the modern one.
+func (a answer) offersModernVersion() bool {
+	e := a.response.Error
+	return e != nil && e.Code == codeUnsupportedVersion && slices.Contains(asTexts(asObject(e.Data)["supported"]), modernVersion)
 }
 
 // request sends a request and returns its result. An *rpcError is the server's own answer. If the server
