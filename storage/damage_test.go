@@ -461,7 +461,7 @@ func TestLossIsReportedUntilItIsSettled(t *testing.T) {
 // its history is back beside a newer account of the same name.
 func TestLinesOfARemovedAccountDoNotMakeItsSuccessorOutdated(t *testing.T) {
 	disk := storagetest.NewDisk()
-	db, err := Open("data", Options{FS: disk.FS()})
+	db, err := Open("data", Options{FS: disk.FS(), keepTables: true})
 	must(t, err)
 	g, r := db.Group(0), ref(0)
 	a := account(r, t0)

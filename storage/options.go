@@ -49,6 +49,9 @@ type Options struct {
 	// NewCompactionScheduler replaces Pebble's scheduler of compactions, which wakes ten times a second. Tests
 	// in which hours of virtual time pass use one that does not. nil: Pebble's own.
 	NewCompactionScheduler func() pebble.CompactionScheduler
+
+	// keepTables turns compactions off, for tests that damage a particular table.
+	keepTables bool
 }
 
 func (o Options) withDefaults() Options {
@@ -133,6 +136,7 @@ func (o Options) pebble(fs vfs.FS, lock *pebble.Lock, f failer, pacer *syncPacer
 		LBaseMaxBytes:               64 << 20,
 		BytesPerSync:                BytesPerSync,
 		WALMinSyncInterval:          pacer.delay,
+		DisableAutomaticCompactions: o.keepTables,
 		MaxOpenFiles:                1024,
 		CompactionConcurrencyRange:  func() (lower, upper int) { return 1, 2 },
 	}
