@@ -31,12 +31,13 @@ func TestOutcomesOfScheduledRefreshesAreWrittenTogether(t *testing.T) {
 				return nil
 			}
 			f.commit = func(c model.Change, do func() (uint64, error)) (uint64, error) {
+				rev, err := do()
 				if !isClaim(c) {
 					mu.Lock()
 					moments[time.Now().UnixNano()] = true
 					mu.Unlock()
 				}
-				return do()
+				return rev, err
 			}
 		})
 		r.start()

@@ -56,6 +56,5 @@
 //   - earlyretry.go: a caller without a valid token gets an early retry.
 //   - lifetime.go: grantd learns that tokens expire sooner than it had assumed.
 //   - customers.go: other customers' accounts show whether a refusal concerns all of them.
-//   - batching.go: scheduled refreshes share rounds of raft.
 //   - waits.go: an account shows what it waits for.
 package actors

@@ -71,7 +71,9 @@ func (a *account) commit(d *protocol.Draft) error {
 	}
 	a.past(d).RecordOwnToken()
 	d.Finish()
-	a.joinBatch()
+	if a.job != nil && a.job.scheduled && len(a.waiters) == 0 && a.view.pending.Load() <= 1 { // Nobody waits for it.
+		change.RoundSize = a.shard.sched.UnderWay()
+	}
 	a.view.replacing.Store(change.After.Generation != a.rec.Generation || change.After.State != a.rec.State)
 	defer a.view.replacing.Store(false)
 	rev, err := a.shard.store.Commit(sys.commitContext(), *change)

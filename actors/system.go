@@ -142,8 +142,6 @@ type shard struct {
 	store Store
 	actor *actor.PID // its shardActor
 	sched *schedule.Scheduler
-	// writes makes the writes of scheduled refreshes wait for each other.
-	writes writeBatcher
 	// revoker ends grants of disconnected accounts at their providers.
 	revoker *revoker
 

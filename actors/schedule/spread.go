@@ -18,10 +18,10 @@ const (
 	RefreshStep = 1600 * time.Millisecond
 	// refreshTurns is how many moments of each step the shards share among them, so that the nodes and the
 	// providers get an even load. It is a power of two.
-	refreshTurns = 16
+	refreshTurns = 32
 	// minStepsInMargins is how many steps must fit between the two margins of a token, so that tokens that
 	// expire together are still refreshed at different times.
-	minStepsInMargins = 8
+	minStepsInMargins = 4
 	// minRefreshStep is the shortest step that is worth having.
 	minRefreshStep = RefreshStep / 16
 )

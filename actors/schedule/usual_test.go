@@ -27,7 +27,7 @@ func TestRefreshHappensOneToThreeMinutesBeforeExpiry(t *testing.T) {
 func TestRefreshesOfAShardAreScheduledTogetherWithinTheirMargins(t *testing.T) {
 	p := new(policy.Policy{}.WithDefaults())
 	for _, c := range []struct{ lifetime, step time.Duration }{
-		{time.Hour, RefreshStep}, {5 * time.Minute, RefreshStep}, {20 * time.Second, RefreshStep / 4}, {5 * time.Second, RefreshStep / 16},
+		{time.Hour, RefreshStep}, {5 * time.Minute, RefreshStep}, {20 * time.Second, RefreshStep / 2}, {5 * time.Second, RefreshStep / 8},
 	} {
 		for _, shards := range []int{1, 4, 32, 256} {
 			random, turns := rand.New(rand.NewPCG(1, 2)), map[time.Duration]int{}

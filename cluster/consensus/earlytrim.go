@@ -27,13 +27,13 @@ type matching interface {
 	Matched(node string, term uint64) uint64
 }
 
-// extensions returns what the entry of a proposal carries besides its batch. The meta group writes too little to
-// gain from a short log.
-func (g *Group) extensions(p *proposal) []byte {
+// storedByAll returns what entries carry after their tag: the index up to which all members have the log. The meta
+// group writes too little to gain from a short log.
+func (g *Group) storedByAll() []byte {
 	servers := g.servers()
 	wires, ok := g.wires.(matching)
 	if !ok || len(servers) < 2 || g.id == MetaGroup {
-		return p.tag[:]
+		return nil
 	}
 	stored, _ := g.Progress()
 	for _, s := range servers {
@@ -41,7 +41,7 @@ func (g *Group) extensions(p *proposal) []byte {
 			stored = min(stored, wires.Matched(node, g.pending.leading()))
 		}
 	}
-	return binary.AppendUvarint(p.tag[:], stored)
+	return binary.AppendUvarint(nil, stored)
 }
 
 // trimEarly trims the log after entries were applied, up to last.

@@ -165,17 +165,17 @@ func (g *Group) Propose(ctx context.Context, batch []byte) (storage.Result, erro
 	if len(batch) == 0 {
 		return storage.Result{}, fmt.Errorf("%w: empty batch proposed to group %d", model.ErrInvalid, g.id)
 	}
-	return g.propose(ctx, batch)
+	return g.propose(ctx, batch, 0)
 }
 
 // Barrier returns when everything that was committed before the call is applied on this
 // node. It commits an empty entry, so it has the errors of [Group.Propose].
 func (g *Group) Barrier(ctx context.Context) error {
-	_, err := g.propose(ctx, nil)
+	_, err := g.propose(ctx, nil, 0)
 	return err
 }
 
-func (g *Group) propose(ctx context.Context, batch []byte) (storage.Result, error) {
+func (g *Group) propose(ctx context.Context, batch []byte, roundSize int) (storage.Result, error) {
 	if !g.calls.enter() {
 		return storage.Result{}, fmt.Errorf("%w: group %d is closed", model.ErrNotOwner, g.id)
 	}
@@ -184,6 +184,7 @@ func (g *Group) propose(ctx context.Context, batch []byte) (storage.Result, erro
 	if err != nil {
 		return storage.Result{}, err
 	}
+	p.roundSize = roundSize
 	select {
 	case g.queue <- p:
 	default: // this select locks all of its channels, and many callers share one of them
@@ -215,33 +216,6 @@ func (g *Group) abandon(ctx context.Context, p *proposal) (storage.Result, error
 	default:
 	}
 	return storage.Result{}, fmt.Errorf("%w: group %d: %w", model.ErrUnknownOutcome, g.id, context.Cause(ctx))
-}
-
-// submit passes queued proposals to raft, in order, until the group is stopped. Only
-// this goroutine calls raft's Apply, because that call can block until raft is shut
-// down.
-func (g *Group) submit() {
-	held := false
-	for {
-		queue := g.queue
-		if held {
-			queue = nil
-		}
-		select {
-		case p := <-queue:
-			if p.send() {
-				g.idler.wake()
-				g.raft.ApplyLog(raft.Log{Data: p.batch, Extensions: g.extensions(p)}, 0)
-			}
-		case p := <-g.urgent:
-			p.send() // it may have been sent before
-			g.idler.wake()
-			g.raft.ApplyLog(raft.Log{Extensions: p.tag[:]}, 0)
-		case held = <-g.holds:
-		case <-g.stop:
-			return
-		}
-	}
 }
 
 // watch follows raft's notices of leadership until the group is stopped. Raft waits for

@@ -17,6 +17,8 @@ type proposal struct {
 	number uint64
 	tag    [tagLen]byte
 	batch  []byte // nil: a barrier
+	// roundSize is that of [model.Change].
+	roundSize int
 	// stage starts as stageQueued. Either submit changes it to stageSent, or the caller
 	// gives up and changes it to stageDropped.
 	stage atomic.Int32

@@ -108,7 +108,7 @@ func (s *Shard) Commit(ctx context.Context, c model.Change) (rev uint64, err err
 	if err != nil {
 		return 0, err
 	}
-	r, err := g.Propose(ctx, batch)
+	r, err := g.propose(ctx, batch, c.RoundSize)
 	if err != nil {
 		return 0, err
 	}

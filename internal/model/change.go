@@ -20,6 +20,9 @@ type Change struct {
 	// OnlyRevocations leaves the account alone, which need not exist. Then only Ref, Revoke and Revoked
 	// are set.
 	OnlyRevocations bool
+	// RoundSize lets the change wait for some milliseconds, until so many changes of its shard can share a round of
+	// replication. With 0 it is written at once, together with those that wait.
+	RoundSize int
 }
 
 // Due is an entry of the schedule: an account and the time of its next refresh. Entries
