@@ -20,14 +20,12 @@ import (
 // ended grants.
 const resumeJitter = 100 * time.Millisecond
 
-// fullPause is how long a shard waits while the node has enough refreshes to begin.
-const fullPause = 10 * time.Millisecond
-
 // refreshTasks are the tasks of the shard's schedule.
 func (sh *shard) refreshTasks() schedule.Tasks {
 	sys, most := sh.sys, sh.sys.policy.ShardConcurrency
 	return schedule.Tasks{
 		Due: sh.store.Due, Next: sh.store.NextDue, Wait: sys.schedulePause, MaxInFlight: most, MaxPerIntegration: max(1, most*3/4),
+		Slack: sys.policy.MarginMin / 2,
 		Begin: func(e model.Due, ready time.Time) {
 			now, arrived := time.Now(), sys.load.TrackMessage(true)
 			sh.signal(e.Ref, func(a *account) {
@@ -57,8 +55,8 @@ func (s *System) schedulePause(integration string, now time.Time) (pause time.Du
 		return min(max(why.RetryAfter, time.Millisecond), schedule.RecheckEvery) + rand.N(resumeJitter), why.Cause != model.CauseQueued
 	case s.load.Refuses(s.policy.MaxDelay/2, now) != nil: // Callers go first.
 		return admission.LoadWindow, false
-	case s.load.Full():
-		return fullPause, false
+	case s.load.Room() == 0:
+		return admission.FullPause, false
 	}
 	return 0, false
 }

@@ -101,7 +101,8 @@ func (a *account) newJob() (*job, error) {
 
 // resume has the account's actor take the next step of a suspended job. If there is no such actor, the job ends.
 func (j *job) resume(ref model.Ref, step func(*account, *job)) {
-	j.shard.tell(&message{ref: ref, job: j, apply: func(a *account) { step(a, j) }, refuse: func(error) { j.end() }})
+	arrived := j.shard.sys.load.TrackMessage(true) // The job was admitted, so it must not have callers refused.
+	j.shard.tell(&message{ref: ref, job: j, apply: func(a *account) { arrived(); step(a, j) }, refuse: func(error) { arrived(); j.end() }})
 }
 
 // admitted continues a job that has waited for its permit. Anything may have changed meanwhile.

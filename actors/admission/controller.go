@@ -30,6 +30,7 @@ type Store interface {
 type Controller struct {
 	Policy  *policy.Policy
 	Store   Store
+	Load    *Load
 	Started time.Time // when the process began
 	// Go runs a write to the store in another goroutine, with a deadline.
 	Go func(write func(context.Context) error)

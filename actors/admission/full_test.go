@@ -29,12 +29,12 @@ func TestScheduledWritesLeaveRoomForCallers(t *testing.T) {
 		for range c.outcomes {
 			ends = append(ends, l.CommitOutcome())
 		}
-		during := l.Full()
+		during := l.Room() == 0
 		for _, end := range ends {
 			end()
 		}
-		if during != c.full || l.Full() {
-			t.Errorf("%s: full is %v, and %v afterwards", name, during, l.Full())
+		if during != c.full || l.Room() == 0 {
+			t.Errorf("%s: full is %v, and %v afterwards", name, during, l.Room() == 0)
 		}
 	}
 }

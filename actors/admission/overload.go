@@ -32,6 +32,8 @@ const (
 	// slow disk or network gets one for each writeSpacing of its latency, so that it does not limit their rate.
 	minScheduledWrites, scheduledWritesPerProcessor = 32, 10
 	writeSpacing                                    = 500 * time.Microsecond
+	// FullPause is how long scheduled refreshes wait when the node has no room for them.
+	FullPause = 10 * time.Millisecond
 	// LoadWindow is for how long the shortest wait is looked for.
 	LoadWindow = 40 * time.Millisecond
 	// overloadCooldown is for how long after a refusal the node is stricter: half the delay, and a
@@ -170,12 +172,12 @@ func (l *Load) Refuses(delay time.Duration, now time.Time) *model.Unavailable {
 	return errBusy
 }
 
-// Full reports whether so many refreshes wait that no scheduled one should join them.
-func (l *Load) Full() bool {
+// Room returns how many more scheduled refreshes may begin now.
+func (l *Load) Room() int {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	most := max(minScheduledWrites, scheduledWritesPerProcessor*int64(runtime.GOMAXPROCS(0)), int64(l.idle/writeSpacing))
-	return l.waiting.Load() >= enoughRefreshes || l.scheduled.Load()+l.outcomes.Load() >= most
+	return int(max(0, min(enoughRefreshes-l.waiting.Load(), most-l.scheduled.Load()-l.outcomes.Load())))
 }
 
 // Admit decides on a caller's refresh after everything that the node has begun could go on. It says

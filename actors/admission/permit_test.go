@@ -188,3 +188,26 @@ func TestTwoTenantsThatHangLeaveTheLastPlace(t *testing.T) {
 		}
 	})
 }
+
+func TestQueuedRefreshesWaitForRoomOnTheNode(t *testing.T) {
+	onNode(t, func(t *testing.T, n *node) {
+		n.limit(`{"concurrency": 1}`)
+		stalled, queued, hurried := n.enter(client("a"), scheduled), n.enter(client("a"), scheduled), n.enter(client("a"), scheduled)
+		var outcomes []func()
+		for load := n.controller.Load; load.Room() > 0; {
+			outcomes = append(outcomes, load.CommitOutcome())
+		}
+		stalled.end(succeeded)
+		if wait(time.Second); len(queued.decided)+len(hurried.decided) > 0 {
+			t.Fatal("a scheduled refresh begins on a full node")
+		}
+		if hurried.Hurry(false); len(hurried.decided) == 0 {
+			t.Fatal("a caller waits for the node")
+		}
+		hurried.end(succeeded)
+		outcomes[0]()
+		if wait(admission.FullPause); len(queued.decided) == 0 {
+			t.Error("the scheduled refresh still waits although the node has room")
+		}
+	})
+}

@@ -17,7 +17,7 @@ import (
 
 type places struct {
 	limiter    *rate.Limiter // nil: no rate is known
-	refill     *time.Timer   // fires when the rate allows another call
+	refill     *time.Timer   // fires when the rate or the node may allow another call
 	inFlight   int
 	inFlightOf map[string]int // by tenant
 	// urgent calls have a caller that waits. They go before those of the schedule.
@@ -97,11 +97,28 @@ func (l *lane) end(p *Permit, why health.Event, now time.Time) {
 	l.step(why, now)
 }
 
+// fillPlaces gives out the free places. When a provider ends a stall, all places become free at once, so scheduled
+// refreshes get only as many as the node has room for.
 func (l *lane) fillPlaces(now time.Time) {
-	for _, q := range [...]*queue{&l.urgent, &l.scheduled} {
-		for p := l.next(q, now); p != nil && l.takePlace(p, now); p = l.next(q, now) {
-			q.remove(p)
+	l.fillFrom(&l.urgent, l.urgent.length, now)
+	room := l.scheduled.length
+	if room > 0 && l.work == model.WorkRefresh {
+		room = l.c.Load.Room()
+	}
+	l.fillFrom(&l.scheduled, room, now)
+}
+
+// fillFrom gives places to at most so many permits of a queue, and comes back for the others.
+func (l *lane) fillFrom(q *queue, most int, now time.Time) {
+	for p := l.next(q, now); p != nil; p, most = l.next(q, now), most-1 {
+		if most == 0 {
+			l.setTimer(&l.refill, FullPause)
+			return
 		}
+		if !l.takePlace(p, now) {
+			return
+		}
+		q.remove(p)
 	}
 }
 

@@ -78,7 +78,7 @@ func (n *node) restart() {
 		n.controller.Close()
 	}
 	n.controller = &admission.Controller{
-		Policy: new(policy.Policy{}.WithDefaults()), Store: n, Started: time.Now(), Compare: func(model.Ref) {},
+		Policy: new(policy.Policy{}.WithDefaults()), Store: n, Load: new(admission.Load), Started: time.Now(), Compare: func(model.Ref) {},
 		Go:     func(write func(context.Context) error) { go func() { _ = write(n.t.Context()) }() },
 		Sample: func(*registry.Integration) []model.Ref { return []model.Ref{{Tenant: "warm"}} },
 	}

@@ -127,6 +127,10 @@ func (w *schedulerLoop) beginSome(now time.Time) error {
 			q.full = true
 			continue
 		}
+		if wait := q.pace.wait(q.entries[0].At, now, w.tasks.Slack); wait > 0 {
+			w.backlog.pause(q, now.Add(wait))
+			continue
+		}
 		e := q.pop()
 		w.backlog.markReady(q)
 		if w.take(e) {
