@@ -47,7 +47,7 @@ func (s *Streak) Fail(p *policy.Policy, retryAfter time.Duration, now time.Time,
 	if s.failures++; s.failures > 1 {
 		s.length += min(now.Sub(s.last), 2*s.next.Sub(s.last))
 	}
-	s.last, s.next, s.askedPause = now, now.Add(max(earlyPause(p, s.length, draw), retryAfter)), retryAfter > 0
+	s.last, s.next, s.askedPause = now, now.Add(max(earlyPause(p, s.length, draw), min(retryAfter, p.MaxRetryAfter))), retryAfter > 0
 }
 
 // Next returns when an early retry may be sent.

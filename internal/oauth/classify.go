@@ -16,8 +16,9 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
-// maxRetryAfter bounds what a server can ask for.
-const maxRetryAfter = time.Hour
+// maxRetryAfter bounds what a server can ask for. It is the highest value of refresh.max_retry_after, which
+// package actors applies.
+const maxRetryAfter = 7 * 24 * time.Hour
 
 // classify decides what an answer of a token end point means for the grant: nil for a
 // success, which may still hold no usable token. It is a pure function; now is for a

@@ -147,8 +147,8 @@ func TestAnswersAreClassified(t *testing.T) {
 func TestRetryAfterIsReadAndBounded(t *testing.T) {
 	for text, want := range map[string]time.Duration{
 		"": 0, "0": 0, "7": 7 * time.Second, " 7 ": 7 * time.Second, "-7": 0, "soon": 0, "1.5": 1500 * time.Millisecond, "NaN": 0, "inf": 0,
-		"3600": time.Hour, "3601": time.Hour, "99999999999999999999999": time.Hour,
-		"Tue, 24 Nov 2026 12:00:30 GMT": 30 * time.Second, "Tue, 24 Nov 2026 11:00:00 GMT": 0, "Thu, 24 Nov 2050 12:00:00 GMT": time.Hour,
+		"3600": time.Hour, "86400": 24 * time.Hour, "604801": 7 * 24 * time.Hour, "99999999999999999999999": maxRetryAfter,
+		"Tue, 24 Nov 2026 12:00:30 GMT": 30 * time.Second, "Tue, 24 Nov 2026 11:00:00 GMT": 0, "Thu, 24 Nov 2050 12:00:00 GMT": maxRetryAfter,
 	} {
 		if got := retryAfter(http.Header{"Retry-After": {text}}, &catalog.Provider{}, now); got != want {
 			t.Errorf("Retry-After %q is %v, want %v", text, got, want)
@@ -259,7 +259,7 @@ func TestRetryAfterInTheProvidersOwnWay(t *testing.T) {
 		{"X-Reset", catalog.Timestamp, http.Header{"X-Reset": {"1795521630"}}, 30 * time.Second},
 		{"X-Reset", catalog.TimestampMillis, http.Header{"X-Reset": {"1795521630500"}}, 30500 * time.Millisecond},
 		{"X-Reset", catalog.Timestamp, http.Header{"X-Reset": {"1795521599"}}, 0},
-		{"X-Reset", catalog.Timestamp, http.Header{"X-Reset": {"99999999999999999999"}}, time.Hour},
+		{"X-Reset", catalog.Timestamp, http.Header{"X-Reset": {"99999999999999999999"}}, maxRetryAfter},
 		{"X-Reset", catalog.Timestamp, http.Header{"X-Reset": {"soon"}}, 0},
 		{"", catalog.Timestamp, http.Header{"Retry-After": {"Tue, 24 Nov 2026 12:00:10 GMT"}}, 10 * time.Second},
 	} {
