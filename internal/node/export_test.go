@@ -37,18 +37,21 @@ func FactsOf(ctx context.Context, core *Core) (health.Facts, []string, error) {
 	return healthCluster{core}.facts(ctx)
 }
 
-// AccountsShown returns the sum of the metric grantd_accounts of a core, by state.
+// AccountsShown returns the sum of the metric grantd_accounts of a core, by state. "resting" is that of
+// grantd_accounts_resting, if any account rests.
 func AccountsShown(core *Core) (map[string]int, error) {
 	reg := prometheus.NewRegistry()
 	reg.MustRegister(core.integrationMetrics()...)
 	families, err := reg.Gather()
 	total := make(map[string]int)
 	for _, f := range families {
-		if f.GetName() != "grantd_accounts" {
-			continue
-		}
 		for _, m := range f.GetMetric() {
-			total[m.GetLabel()[1].GetValue()] += int(m.GetGauge().GetValue())
+			switch n := int(m.GetGauge().GetValue()); {
+			case f.GetName() == "grantd_accounts":
+				total[m.GetLabel()[1].GetValue()] += n
+			case f.GetName() == "grantd_accounts_resting" && n > 0:
+				total["resting"] += n
+			}
 		}
 	}
 	return total, err

@@ -67,6 +67,17 @@ func TestOnlyAccountsRestThatNoNodeIsAskedFor(t *testing.T) {
 				t.Errorf("the status is %+v: %v", st, err)
 			}
 		}
+		resting := 0
+		for _, name := range c.Names() {
+			shown, err := node.AccountsShown(c.Core(name))
+			if err != nil {
+				t.Fatal(err)
+			}
+			resting += shown["resting"]
+		}
+		if resting != 1 {
+			t.Errorf("the metrics show %d resting accounts", resting)
+		}
 		if tok, err := c.Core("n2").Accounts().Token(ctx, unused, 0); err != nil || !c.Provider.TokenLive(tok.Secret) {
 			t.Errorf("no live token after a rest that has outlasted a refresh token: %v", err)
 		}
