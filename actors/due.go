@@ -25,7 +25,13 @@ func (sh *shard) refreshTasks() schedule.Tasks {
 	sys, most := sh.sys, sh.sys.policy.ShardConcurrency
 	return schedule.Tasks{
 		Due: sh.store.Due, Next: sh.store.NextDue, Wait: sys.schedulePause, MaxInFlight: most, MaxPerIntegration: max(1, most*3/4),
-		Slack: sys.policy.MarginMin / 2,
+		Slack: func(ref model.Ref) time.Duration {
+			rec, _, err := sh.store.Load(ref)
+			if err != nil {
+				return 0
+			}
+			return schedule.Slack(&rec)
+		},
 		Begin: func(e model.Due, ready time.Time) {
 			now, arrived := time.Now(), sys.load.TrackMessage(true)
 			sh.signal(e.Ref, func(a *account) {

@@ -191,7 +191,7 @@ func TestTwoTenantsThatHangLeaveTheLastPlace(t *testing.T) {
 
 func TestQueuedRefreshesWaitForRoomOnTheNode(t *testing.T) {
 	onNode(t, func(t *testing.T, n *node) {
-		n.limit(`{"concurrency": 1}`)
+		n.controller.Policy.Concurrency = 1
 		stalled, queued, hurried := n.enter(client("a"), scheduled), n.enter(client("a"), scheduled), n.enter(client("a"), scheduled)
 		var outcomes []func()
 		for load := n.controller.Load; load.Room() > 0; {
@@ -210,4 +210,20 @@ func TestQueuedRefreshesWaitForRoomOnTheNode(t *testing.T) {
 			t.Error("the scheduled refresh still waits although the node has room")
 		}
 	})
+}
+
+func TestProviderWithLimitsLosesNoTurnOnAFullNode(t *testing.T) {
+	for _, limits := range []string{`{"concurrency": 1}`, `{"requests_per_second": 2, "burst": 1}`} {
+		onNode(t, func(t *testing.T, n *node) {
+			n.limit(limits)
+			first, queued := n.enter(client("a"), scheduled), n.enter(client("a"), scheduled)
+			for load := n.controller.Load; load.Room() > 0; {
+				load.CommitOutcome()
+			}
+			first.end(succeeded)
+			if wait(time.Second); len(queued.decided) == 0 {
+				t.Errorf("%s: the queued refresh waits for the node", limits)
+			}
+		})
+	}
 }

@@ -41,6 +41,10 @@ func (l *lane) setLimits(in *registry.Integration) {
 	l.in = in
 }
 
+func (l *lane) providerHasLimits() bool {
+	return l.limiter != nil || l.in.Entry.RateLimit.Concurrency != 0
+}
+
 func (l *lane) free() int {
 	return cmp.Or(l.in.Entry.RateLimit.Concurrency, l.c.Policy.Concurrency) - l.inFlight
 }
@@ -59,7 +63,7 @@ func (l *lane) enqueue(p *Permit, now time.Time) {
 	case l.urgent.length+l.scheduled.length == 0 && l.isWithinShare(p.tenant(), now) && l.takePlace(p, now):
 	case !p.request.Urgent:
 		l.scheduled.push(p)
-	case l.limiter == nil && l.in.Entry.RateLimit.Concurrency == 0 && (stands(l.urgent.first(p.tenant())) || stands(l.next(&l.urgent, now))):
+	case !l.providerHasLimits() && (stands(l.urgent.first(p.tenant())) || stands(l.next(&l.urgent, now))):
 		l.decide(&p.request, model.CauseOverloaded.Refusal(model.ScopeIntegration, time.Second,
 			"as many token requests of this integration or tenant are under way as refresh.concurrency allows, and others wait"))
 	default:
@@ -98,11 +102,11 @@ func (l *lane) end(p *Permit, why health.Event, now time.Time) {
 }
 
 // fillPlaces gives out the free places. When a provider ends a stall, all places become free at once, so scheduled
-// refreshes get only as many as the node has room for.
+// refreshes get only as many as the node has room for. A provider with limits could not make up for such a pause.
 func (l *lane) fillPlaces(now time.Time) {
 	l.fillFrom(&l.urgent, l.urgent.length, now)
 	room := l.scheduled.length
-	if room > 0 && l.work == model.WorkRefresh {
+	if room > 0 && l.work == model.WorkRefresh && !l.providerHasLimits() {
 		room = l.c.Load.Room()
 	}
 	l.fillFrom(&l.scheduled, room, now)

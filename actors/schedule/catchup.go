@@ -1,6 +1,10 @@
 package schedule
 
-import "time"
+import (
+	"time"
+
+	"github.com/grantd/grantd/internal/model"
+)
 
 // After a provider or a node has stalled, the overdue refreshes would take all processors, and callers with valid
 // tokens would wait behind them. While the tokens have time left, the schedule is instead replayed at a multiple of
@@ -11,7 +15,18 @@ const (
 	catchUpSpeed = 2
 	// maxCatchUpPause is the longest pause for each task that was begun, so that a small backlog ends soon.
 	maxCatchUpPause = 50 * time.Millisecond
+	// maxSlack is far below the delay that counts as a fault of the node.
+	maxSlack = 30 * time.Second
 )
+
+// Slack returns how late an account's scheduled refresh may begin without harm. The entries behind it wait too,
+// and their margins can be a third of this account's.
+func Slack(a *model.Account) time.Duration {
+	if a.Resting || a.ExpiresAt.IsZero() {
+		return maxSlack
+	}
+	return min(a.ExpiresAt.Sub(a.NextRefreshAt)/3, maxSlack)
+}
 
 // catchUp paces the overdue entries of a queue. Those that were planned within minRefreshStep begin together, as a
 // batch. The zero value is ready.
@@ -20,15 +35,15 @@ type catchUp struct {
 	tasks          int       // in that batch
 }
 
-// wait returns how long an entry waits for its turn. If that is 0, the entry counts as begun. An entry does not wait
-// until it is later than slack.
-func (c *catchUp) wait(planned, now time.Time, slack time.Duration) time.Duration {
-	if gap := planned.Sub(c.planned); gap >= minRefreshStep {
+// wait returns how long an entry waits for its turn. If that is 0, the entry counts as begun. No entry waits beyond
+// its slack.
+func (c *catchUp) wait(e model.Due, now time.Time, slack func(model.Ref) time.Duration) time.Duration {
+	if gap := e.At.Sub(c.planned); gap >= minRefreshStep {
 		turn := c.begun.Add(min(gap/catchUpSpeed, time.Duration(c.tasks)*maxCatchUpPause))
-		if turn.After(now) && turn.Sub(planned) < slack {
+		if turn.After(now) && slack != nil && turn.Sub(e.At) < slack(e.Ref) {
 			return turn.Sub(now)
 		}
-		*c = catchUp{planned: planned, begun: now}
+		*c = catchUp{planned: e.At, begun: now}
 	}
 	c.tasks++
 	return 0

@@ -8,6 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/grantd/grantd/actors/policy"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -19,7 +20,7 @@ func workOff(entries []model.Due, slack time.Duration) (begun []time.Time) {
 	done := make(chan struct{})
 	var s *Scheduler
 	s = NewScheduler(slog.New(slog.DiscardHandler), Tasks{
-		MaxInFlight: 64, MaxPerIntegration: 48, Slack: slack,
+		MaxInFlight: 64, MaxPerIntegration: 48, Slack: func(model.Ref) time.Duration { return slack },
 		Wait: func(string, time.Time) (time.Duration, bool) { return 0, false },
 		Due: func(now time.Time, e model.Due, limit int) ([]model.Due, error) {
 			due := slices.DeleteFunc(after(e), func(d model.Due) bool { return d.At.After(now) })
@@ -80,5 +81,20 @@ func TestBacklogIsPacedOnlyWhileTokensHaveTimeLeft(t *testing.T) {
 				t.Errorf("%s: the backlog ends after %v, want %v", name, caughtUp, c.caughtUp)
 			}
 		})
+	}
+}
+
+func TestPacingLetsNoTokenExpire(t *testing.T) {
+	p := new(policy.Policy{}.WithDefaults())
+	for _, lifetime := range []time.Duration{5 * time.Second, time.Minute, 5 * time.Minute, time.Hour, 30 * 24 * time.Hour} {
+		first := &model.Account{NextRefreshAt: t0, ExpiresAt: t0.Add(margin(p, lifetime, 1))}
+		if slack, least := Slack(first), margin(p, lifetime, 0); slack <= 0 || slack > least {
+			t.Errorf("lifetime %v: the slack is %v, and the shortest margin %v", lifetime, slack, least)
+		}
+	}
+	for _, resting := range []bool{false, true} {
+		if slack := Slack(&model.Account{NextRefreshAt: t0, ExpiresAt: t0.Add(-time.Minute), Resting: resting}); slack > 0 != resting {
+			t.Errorf("resting %v: an expired token has the slack %v", resting, slack)
+		}
 	}
 }

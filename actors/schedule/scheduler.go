@@ -55,8 +55,8 @@ type Tasks struct {
 	// MaxInFlight bounds the tasks in flight, and MaxPerIntegration those of one integration: a slow
 	// provider leaves places to the others.
 	MaxInFlight, MaxPerIntegration int
-	// Slack is how late a task may begin without harm. Overdue tasks are paced within it; see catchup.go.
-	Slack time.Duration
+	// Slack returns the [Slack] of an account, within which overdue tasks are paced. If it is nil, none are.
+	Slack func(model.Ref) time.Duration
 }
 
 // entryKey identifies what an entry is about, whatever its time.
