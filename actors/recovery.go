@@ -110,7 +110,7 @@ func (sh *shard) mayHoldRecovering(edited map[string]bool, all bool) bool {
 			return false
 		}
 		in := sh.sys.integration(c.Integration)
-		if c.Resting && (&schedule.Planner{Policy: &sh.sys.policy, Integration: in}).MayEndRests() {
+		if c.Resting && (wanted || (&schedule.Planner{Policy: &sh.sys.policy, Integration: in}).MayEndRests()) {
 			return true
 		}
 		return c.State == model.StateNeedsReauth || c.State == model.StateActive && (schedule.ChecksKeys(in) || in.Entry.AccessTokenLifetime > schedule.ExpiryWarningLead)

@@ -234,6 +234,7 @@ func TestRestFollowsChangedSettings(t *testing.T) {
 		refreshed bool
 	}{
 		"turned off":               {entry: func(e *catalog.Provider) { e.RestAfter = 0 }, refreshed: true},
+		"a later rest":             {entry: func(e *catalog.Provider) { e.RestAfter = 1000 * time.Hour }, refreshed: true},
 		"a short idle time":        {entry: func(e *catalog.Provider) { e.RefreshTokenIdle = 10 * time.Minute }, refreshed: true},
 		"a short lifetime":         {entry: func(e *catalog.Provider) { e.RefreshTokenLifetime = 10 * time.Minute }, refreshed: true},
 		"a long idle time":         {entry: func(e *catalog.Provider) { e.RefreshTokenIdle = 100 * time.Hour }},

@@ -151,11 +151,11 @@ func (p *Planner) PlanAfterCheck(a *model.Account, when Recheck, f *model.Failur
 }
 
 // IsUnplanned reports whether an active account lacks the entry that it needs: one whose credential is never
-// replaced, or one that rests for longer than the present settings allow.
+// replaced, or one that rests sooner or longer than the present settings allow.
 func (p *Planner) IsUnplanned(a *model.Account) bool {
 	if a.Resting && a.Claim == nil && a.Failures == 0 {
 		rest := p.Integration.LongestRest(a, p.Policy.RestInterval, a.LastRefreshAt)
-		return p.restAfter() == 0 || a.NextRefreshAt.Sub(a.LastRefreshAt) > rest+p.Policy.CommitTimeout
+		return p.restAfter() == 0 || p.Now.Sub(a.UsedUntil) < p.restAfter() || a.NextRefreshAt.Sub(a.LastRefreshAt) > rest+p.Policy.CommitTimeout
 	}
 	if a.State != model.StateActive || a.Renews() || a.Claim != nil {
 		return false
