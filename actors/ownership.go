@@ -43,6 +43,18 @@ func (s *System) ownedShard(ctx context.Context, shard int) (*shard, error) {
 	return s.shards[shard], s.shards[shard].ensureOwned(ctx, time.Now())
 }
 
+// ownedShare returns the part of the shards that this node owns, or that of one shard if it owns none. A single
+// node counts as the owner of all, also while it starts.
+func (s *System) ownedShare() float64 {
+	owned := 0
+	for _, sh := range s.shards {
+		if sh.owned() || s.peers == nil {
+			owned++
+		}
+	}
+	return float64(max(owned, 1)) / float64(len(s.shards))
+}
+
 // mayServe returns nil if this node owns the account's shard, and the account's tenant is not being deleted.
 func (s *System) mayServe(ctx context.Context, ref model.Ref, now time.Time) error {
 	err := s.of(ref).ensureOwned(ctx, now)

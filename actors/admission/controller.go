@@ -32,6 +32,8 @@ type Controller struct {
 	Store   Store
 	Load    *Load
 	Started time.Time // when the process began
+	// Share returns this node's part of a provider's limits, above 0 and up to 1. It does not block.
+	Share func() float64
 	// Go runs a write to the store in another goroutine, with a deadline.
 	Go func(write func(context.Context) error)
 	// Sample returns the accounts for [health.Sampled]. It may read from the disk.

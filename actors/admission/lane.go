@@ -51,9 +51,10 @@ func (l *lane) do(fn func(now time.Time)) {
 	}()
 	now := time.Now()
 	if in, ok := l.c.Store.Integration(l.integration); ok && in != l.in && l.work == model.WorkRefresh {
-		l.setLimits(in)
+		l.in = in
 		l.step(health.Changed{Integration: in}, now)
 	}
+	l.updateLimits(now)
 	fn(now)
 	l.fillPlaces(now)
 }

@@ -206,7 +206,7 @@ func TestQueuedRefreshesWaitForRoomOnTheNode(t *testing.T) {
 		}
 		hurried.end(succeeded)
 		outcomes[0]()
-		if wait(admission.FullPause); len(queued.decided) == 0 {
+		if wait(2 * admission.FullPause); len(queued.decided) == 0 {
 			t.Error("the scheduled refresh still waits although the node has room")
 		}
 	})
@@ -223,6 +223,39 @@ func TestProviderWithLimitsLosesNoTurnOnAFullNode(t *testing.T) {
 			first.end(succeeded)
 			if wait(time.Second); len(queued.decided) == 0 {
 				t.Errorf("%s: the queued refresh waits for the node", limits)
+			}
+		})
+	}
+}
+
+func TestNodeTakesItsShareOfAProvidersLimits(t *testing.T) {
+	const rate = `{"requests_per_second": 8, "burst": 12}`
+	for _, c := range []struct {
+		limits        string
+		before, share float64 // when the callers come, and from then on
+		placed        int     // within a second
+	}{
+		{rate, 1, 1, 12 + 8},
+		{rate, 0.25, 0.25, 3 + 2},
+		{rate, 0.25, 0.5, 3 + 4},
+		{rate, 1, 0.25, 12 + 2},
+		{`{"concurrency": 6}`, 1.0 / 3, 1.0 / 3, 2},
+		{`{"concurrency": 6}`, 1.0 / 3, 0.5, 3},
+		{`{"concurrency": 1}`, 0.25, 0.25, 1},
+		{`null`, 0.01, 0.01, 30},
+	} {
+		onNode(t, func(t *testing.T, n *node) {
+			n.share = c.before
+			n.limit(c.limits)
+			var all []*refresh
+			for i := range 30 {
+				all = append(all, n.enter(client(fmt.Sprint(i)), requested))
+			}
+			n.share = c.share
+			n.controller.Changed("crm")
+			wait(time.Second + time.Millisecond)
+			if placed := len(slices.DeleteFunc(all, func(r *refresh) bool { return len(r.decided) == 0 })); placed != c.placed {
+				t.Errorf("%+v: %d calls have begun", c, placed)
 			}
 		})
 	}

@@ -8,16 +8,17 @@ import (
 	"golang.org/x/time/rate"
 
 	"github.com/grantd/grantd/actors/health"
+	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/registry"
 )
 
 // A lane has a fixed number of places for calls in flight. A call that hangs keeps its place until it times
 // out, so no tenant may take them all. All functions here are called with the lane's lock held.
 
 type places struct {
-	limiter    *rate.Limiter // nil: no rate is known
-	refill     *time.Timer   // fires when the rate or the node may allow another call
+	limits     catalog.RateLimit // this node's part of the provider's
+	limiter    *rate.Limiter     // nil: no rate is known
+	refill     *time.Timer       // fires when the rate or the node may allow another call
 	inFlight   int
 	inFlightOf map[string]int // by tenant
 	// urgent calls have a caller that waits. They go before those of the schedule.
@@ -32,21 +33,32 @@ const (
 	standingQueue = 100 * time.Millisecond
 )
 
-func (l *lane) setLimits(in *registry.Integration) {
-	if limit := in.Entry.RateLimit; limit.RequestsPerSecond <= 0 {
-		l.limiter = nil
-	} else if limit != l.in.Entry.RateLimit {
-		l.limiter = rate.NewLimiter(rate.Limit(limit.RequestsPerSecond), max(limit.Burst, 1))
+// updateLimits follows the integration's record and the node's share. A node can always send one request.
+func (l *lane) updateLimits(now time.Time) {
+	own := l.in.Entry.RateLimit
+	if own != (catalog.RateLimit{}) {
+		share := l.c.Share()
+		part := func(n int) int { return min(n, max(1, int(float64(n)*share))) }
+		own = catalog.RateLimit{RequestsPerSecond: own.RequestsPerSecond * share, Burst: part(max(own.Burst, 1)), Concurrency: part(own.Concurrency)}
 	}
-	l.in = in
+	switch {
+	case own.RequestsPerSecond <= 0:
+		l.limiter = nil
+	case l.limiter == nil:
+		l.limiter = rate.NewLimiter(rate.Limit(own.RequestsPerSecond), own.Burst)
+	case own != l.limits: // A new limiter would allow another burst with each shard that moves.
+		l.limiter.SetLimitAt(now, rate.Limit(own.RequestsPerSecond))
+		l.limiter.SetBurstAt(now, own.Burst)
+	}
+	l.limits = own
 }
 
 func (l *lane) providerHasLimits() bool {
-	return l.limiter != nil || l.in.Entry.RateLimit.Concurrency != 0
+	return l.limiter != nil || l.limits.Concurrency != 0
 }
 
 func (l *lane) free() int {
-	return cmp.Or(l.in.Entry.RateLimit.Concurrency, l.c.Policy.Concurrency) - l.inFlight
+	return cmp.Or(l.limits.Concurrency, l.c.Policy.Concurrency) - l.inFlight
 }
 
 // isWithinShare reports whether a tenant may have the next free place. The last of many is for a tenant that has none.

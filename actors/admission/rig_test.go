@@ -29,6 +29,7 @@ type node struct {
 	t          *testing.T
 	kv         *registrytest.KV
 	controller *admission.Controller
+	share      float64
 	noQuorum   atomic.Bool
 }
 
@@ -46,7 +47,7 @@ func onNode(t *testing.T, fn func(*testing.T, *node)) {
 		t.Fatal(err)
 	}
 	synctest.Test(t, func(t *testing.T) {
-		n := &node{t: t, kv: &registrytest.KV{}}
+		n := &node{t: t, share: 1, kv: &registrytest.KV{}}
 		n.Registry, err = registry.Open(registry.Config{KV: n.kv, Catalog: facts, Sealer: noSealer{}, Logger: slog.New(slog.DiscardHandler)})
 		if err != nil {
 			t.Fatal(err)
@@ -79,6 +80,7 @@ func (n *node) restart() {
 	}
 	n.controller = &admission.Controller{
 		Policy: new(policy.Policy{}.WithDefaults()), Store: n, Load: new(admission.Load), Started: time.Now(), Compare: func(model.Ref) {},
+		Share:  func() float64 { return n.share },
 		Go:     func(write func(context.Context) error) { go func() { _ = write(n.t.Context()) }() },
 		Sample: func(*registry.Integration) []model.Ref { return []model.Ref{{Tenant: "warm"}} },
 	}
