@@ -127,6 +127,7 @@ func (e evidence) accounts() wire.IntegrationStatus {
 func sumOf(st wire.Status) (sum wire.IntegrationStatus) {
 	for _, in := range st.Integrations {
 		sum.Active, sum.NeedsReauth, sum.Expiring = sum.Active+in.Active, sum.NeedsReauth+in.NeedsReauth, sum.Expiring+in.Expiring
+		sum.Resting += in.Resting
 	}
 	return sum
 }

@@ -37,6 +37,7 @@ type overviewBody struct {
 // totals are the numbers at the top of the first page.
 type totals struct {
 	Active, NeedsReauth      int
+	Resting                  int // of Active
 	Recent                   int // of NeedsReauth, in the last day
 	Stopped, StoppedAccounts int // integrations that get no tokens, and the accounts that this concerns
 	Late                     bool
@@ -134,7 +135,7 @@ func recentByIntegration(dead []wire.Account, now time.Time) map[string]int {
 
 func totalsOf(st wire.Status, recent map[string]int) totals {
 	sum := sumOf(st)
-	t := totals{Active: sum.Active, NeedsReauth: sum.NeedsReauth}
+	t := totals{Active: sum.Active, Resting: sum.Resting, NeedsReauth: sum.NeedsReauth}
 	for _, n := range recent {
 		t.Recent += n
 	}

@@ -136,3 +136,15 @@ func TestRestingAccountIsNotShownAsLate(t *testing.T) {
 		p.Sees(page, text)
 	}
 }
+
+func TestTotalsSayHowManyAccountsRest(t *testing.T) {
+	w := apitest.NewWorld(t)
+	id := w.Records[model.Ref{Tenant: "acme", ID: "sl"}].Integration
+	w.Facts = func(f *health.Facts) {
+		f.Reports = f.Reports[:1]
+		f.Reports[0].Accounts = []model.Count{{Integration: id, State: model.StateActive, Accounts: 200}, {Integration: id, State: model.StateActive, Accounts: 1800, Resting: true}}
+	}
+	p := w.SignIn(t, apitest.AdminKey)
+	p.Sees("/ui/", "accounts are active (1,800 resting)")
+	p.Sees("/ui/integrations/"+id, "2,000 active (1,800 resting)")
+}
