@@ -149,10 +149,8 @@ const maxGroup = 1<<16 - 1
 
 // nextGroup returns the first group from from on that has keys with the tag.
 func (db *DB) nextGroup(tag byte, from uint16) (id uint16, ok bool, err error) {
-	if tag == tagLog { // An iterator would first pass all entries that were trimmed lately.
-		if log := db.Group(from).log.Load(); log != nil && log.FirstIndex() != 0 {
-			return from, true, nil
-		}
+	if db.Group(from).remembersKeys(tag) {
+		return from, true, nil
 	}
 	it, err := db.pdb.NewIter(&pebble.IterOptions{LowerBound: appendGroup(nil, tag, from), UpperBound: []byte{tag + 1}})
 	if err != nil {
@@ -165,4 +163,11 @@ func (db *DB) nextGroup(tag byte, from uint16) (id uint16, ok bool, err error) {
 		return 0, false, fmt.Errorf("look for groups: %w", err)
 	}
 	return id, ok, nil
+}
+
+// remembersKeys reports whether memory alone shows that the group has keys with the tag. An iterator would read a
+// block on each level, and pass all entries that were trimmed lately.
+func (g *Group) remembersKeys(tag byte) bool {
+	log, applied := g.log.Load(), g.applied.Load()
+	return tag == tagLog && log != nil && log.FirstIndex() != 0 || tag == tagState && applied != nil && applied.Index != 0
 }
