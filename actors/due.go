@@ -33,16 +33,13 @@ func (sh *shard) refreshTasks() schedule.Tasks {
 			return schedule.Slack(&rec)
 		},
 		Begin: func(e model.Due, ready time.Time) {
-			now, arrived := time.Now(), sys.load.TrackMessage(true)
+			arrived := sys.load.TrackMessage(true)
 			sh.signal(e.Ref, func(a *account) {
 				if arrived(); a.job != nil && a.rec.Claim != nil { // Its outcome moves the entry.
 					a.endTask(nil)
 					return
 				}
-				sys.counters.ScheduledLag.Observe(now.Sub(e.At), min(now.Sub(e.At), now.Sub(ready)), now)
-				if goesOn, err := a.doNext(); !goesOn || err != nil {
-					a.endTask(err)
-				}
+				a.beginTask(schedule.NewTurn(a.rec, e, ready))
 			}, func() { arrived(); sh.sched.Finished(e.Ref) })
 		},
 	}
@@ -65,6 +62,21 @@ func (s *System) schedulePause(integration string, now time.Time) (pause time.Du
 		return admission.FullPause, false
 	}
 	return 0, false
+}
+
+// beginTask begins the task for which the scheduler has woken the account. A refresh that has to wait for its permit
+// counts as late until it gets one.
+func (a *account) beginTask(turn schedule.Turn) {
+	now := time.Now()
+	goesOn, err := a.doNext()
+	if j := a.job; goesOn && j != nil && j.claim == nil {
+		j.turn = new(turn)
+	} else {
+		a.sys.counters.ScheduledLag.Observe(turn, now)
+	}
+	if !goesOn || err != nil {
+		a.endTask(err)
+	}
 }
 
 // doNext does the account's next task. If that goes on without an error, it tells the scheduler of its end itself.

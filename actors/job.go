@@ -10,6 +10,7 @@ import (
 	"github.com/grantd/grantd/actors/admission"
 	"github.com/grantd/grantd/actors/health"
 	"github.com/grantd/grantd/actors/protocol"
+	"github.com/grantd/grantd/actors/schedule"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry"
 )
@@ -41,6 +42,8 @@ type job struct {
 	err error
 	// scheduled: the scheduler waits for the end of the job.
 	scheduled bool
+	// turn is set if a scheduled job had to wait for its permit.
+	turn *schedule.Turn
 	// slow: the provider takes so long that no caller waits for its answer any more.
 	slow bool
 	span trace.Span // nil: the refresh is not traced
@@ -115,6 +118,9 @@ func (a *account) admitted(j *job) {
 	if err := cmp.Or(a.mayRefresh(), j.permit.Check()); err != nil {
 		a.finish(j, err)
 		return
+	}
+	if j.turn != nil {
+		a.sys.counters.ScheduledLag.Observe(*j.turn, time.Now())
 	}
 	a.claim(j)
 }

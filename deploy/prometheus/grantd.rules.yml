@@ -97,10 +97,11 @@ groups:
         expr: |
           sum(increase(grantd_refresh_lateness_seconds_count[10m]))
           - sum(increase(grantd_refresh_lateness_seconds_bucket{le=~"300|300[.]0"}[10m])) > 0
+          or max(max_over_time(grantd_findings{check="late"}[5m])) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: 'Refreshes begin more than 5 minutes after they were due'
+          summary: 'Refreshes begin more than 5 minutes after they were due, or after their tokens have expired'
           runbook: docs/monitoring.md#refreshes-are-late
 
       - alert: GrantdWebhooksStopped

@@ -155,8 +155,20 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: Refreshes begin more than 5 minutes after they were due
+              summary: Refreshes begin more than 5 minutes after they were due, or after their tokens have expired
               runbook: docs/monitoring.md#refreshes-are-late
+
+  - name: short tokens expire while their refreshes wait, first for two minutes and then for good
+    interval: 1m
+    input_series:
+      - {series: 'grantd_findings{instance="a",check="late"}', values: '1 1 0x20 1x30'}
+    promql_expr_test:
+      - expr: count(count_over_time(ALERTS{alertname="GrantdRefreshesLate",alertstate="firing"}[20m]))
+        eval_time: 20m
+        exp_samples: []
+      - expr: count(ALERTS{alertname="GrantdRefreshesLate",alertstate="firing"})
+        eval_time: 40m
+        exp_samples: [{labels: '{}', value: 1}]
 
   # Since 15 minutes, a receiver answers 502, and a provider 500.
   - name: a receiver and a provider fail

@@ -111,8 +111,8 @@ func (core *Core) ownReport(context.Context, uint16, struct{}) (health.Report, e
 	if err != nil {
 		return health.Report{}, err
 	}
-	now := time.Now()
-	r := health.Report{Node: core.name, Shards: own.Shards, Accounts: own.Accounts, RestAfter: core.restAfter, Late: core.Actors.Counters().ScheduledLag.Recent(now)}
+	now, lag := time.Now(), &core.Actors.Counters().ScheduledLag
+	r := health.Report{Node: core.name, Shards: own.Shards, Accounts: own.Accounts, RestAfter: core.restAfter, Late: lag.Recent(now), Expired: lag.Expired(now)}
 	if r.Refreshes, r.RefreshesFrom, err = core.upcoming.get(core); err != nil {
 		return health.Report{}, err
 	}

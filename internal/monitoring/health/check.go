@@ -257,15 +257,28 @@ func checkCertificates(f *Facts) (all []Finding) {
 }
 
 func checkLate(f *Facts) []Finding {
-	if len(f.Reports) == 0 {
-		return nil
+	var latest Report
+	expired := make(map[string]bool)
+	for _, r := range f.Reports {
+		if r.Late > latest.Late {
+			latest = r
+		}
+		for _, id := range r.Expired {
+			expired[id] = true
+		}
 	}
-	r := slices.MaxFunc(f.Reports, func(a, b Report) int { return cmp.Compare(a.Late, b.Late) })
-	if r.Late < tooLate {
+	var problems []string
+	if latest.Late >= tooLate {
+		problems = append(problems, fmt.Sprintf("node %s begins refreshes up to %d minutes late", latest.Node, latest.Late/time.Minute))
+	}
+	if len(expired) > 0 {
+		problems = append(problems, fmt.Sprintf("tokens of %s have expired while their refreshes waited to begin", list(names(expired))))
+	}
+	if len(problems) == 0 {
 		return nil
 	}
 	return []Finding{{
-		Check: "late", Text: fmt.Sprintf("node %s begins refreshes up to %d minutes late", r.Node, r.Late/time.Minute),
+		Check: "late", Text: strings.Join(problems, "; "),
 		Do: "compare the load of the node, and the rate limits of the providers, with the number of accounts",
 	}}
 }

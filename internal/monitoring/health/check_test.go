@@ -100,11 +100,11 @@ func TestFindings(t *testing.T) {
 			Rotation:     "old keys stay: no answer", RotationSince: now.Add(-time.Hour),
 			Backup: "backup failed: no bucket", BackupSince: now.Add(-time.Hour),
 			KEK: "permission denied", KEKSince: now.Add(-time.Hour),
-		}, {Node: "n2", Parked: 4}}}, []string{
+		}, {Node: "n2", Parked: 4, Expired: []string{"crm", "mail"}}, {Node: "n3", Expired: []string{"crm"}}}}, []string{
 			"disk: the disk of node n1 is nearly full: 1024 MiB are free",
 			"certificate: the certificate in cluster.tls of node n1 expires on 2026-03-02 11:00 UTC",
 			"certificate: the certificate in http.tls of node n1 expired on 2026-03-02 09:00 UTC",
-			"late: node n1 begins refreshes up to 120 minutes late",
+			"late: node n1 begins refreshes up to 120 minutes late; tokens of crm, mail have expired while their refreshes waited to begin",
 			"webhooks: 7 webhook deliveries are parked",
 			"kek: node n1 would not survive a restart, because it has been unable to use its key-encryption key since 09:00 UTC: permission denied",
 			"backup: the cluster is not backed up as it should be since 09:00 UTC: backup failed: no bucket",

@@ -28,6 +28,8 @@ type Report struct {
 	// Late is the largest delay of a scheduled refresh in the last minutes, as far as the node
 	// itself is the cause.
 	Late time.Duration `json:"late"`
+	// Expired are the integrations at which such a delay has outlasted a token in the last minute.
+	Expired []string `json:"expired,omitempty"`
 	// RestAfter is the node's setting refresh.rest_after.
 	RestAfter time.Duration `json:"rest_after,omitempty"`
 	// Parked are webhook deliveries that wait for a replay.
