@@ -23,11 +23,11 @@ func TestWaitingForAProvidersLimitCountsAsLate(t *testing.T) {
 					})
 				}
 				r.faults.set(func(f *faults) { f.told = func(_ model.TokenRequest, g *model.Grant) { g.ExpiresIn = 2 * time.Minute } })
-				r.refreshAll(r.customers(20, 1, nil))
+				r.refreshAll(r.customers(30, 1, nil))
 				limit(c.perSecond)
 				time.Sleep(6 * time.Minute)
 				lag := &r.system.Counters().ScheduledLag
-				if late := lag.Recent(time.Now()); (late > time.Minute) != (c.expired != nil) {
+				if late := lag.Recent(time.Now()); (late > 20*time.Second) != (c.expired != nil) {
 					t.Errorf("refreshes are %v late", late)
 				}
 				if got := lag.Expired(time.Now()); !slices.Equal(got, c.expired) {

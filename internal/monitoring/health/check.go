@@ -256,7 +256,7 @@ func checkCertificates(f *Facts) (all []Finding) {
 	return all
 }
 
-func checkLate(f *Facts) []Finding {
+func checkLate(f *Facts) (all []Finding) {
 	var latest Report
 	expired := make(map[string]bool)
 	for _, r := range f.Reports {
@@ -267,20 +267,19 @@ func checkLate(f *Facts) []Finding {
 			expired[id] = true
 		}
 	}
-	var problems []string
 	if latest.Late >= tooLate {
-		problems = append(problems, fmt.Sprintf("node %s begins refreshes up to %d minutes late", latest.Node, latest.Late/time.Minute))
+		all = append(all, Finding{
+			Check: "late", Text: fmt.Sprintf("node %s begins refreshes up to %d minutes late", latest.Node, latest.Late/time.Minute),
+			Do: "compare the load of the node, and the rate limits of the providers, with the number of accounts",
+		})
 	}
-	if len(expired) > 0 {
-		problems = append(problems, fmt.Sprintf("tokens of %s have expired while their refreshes waited to begin", list(names(expired))))
+	for _, id := range names(expired) {
+		all = append(all, Finding{
+			Check: "late", Integration: id, Text: "tokens of " + id + " have expired while their refreshes waited to begin",
+			Do: "compare the integration's rate_limit, and the load of the nodes, with the number of accounts",
+		})
 	}
-	if len(problems) == 0 {
-		return nil
-	}
-	return []Finding{{
-		Check: "late", Text: strings.Join(problems, "; "),
-		Do: "compare the load of the node, and the rate limits of the providers, with the number of accounts",
-	}}
+	return all
 }
 
 func checkKEK(f *Facts) (all []Finding) {

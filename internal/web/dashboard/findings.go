@@ -46,6 +46,7 @@ var wordings = map[string]func(evidence) finding{
 	"paused":        pausedFinding,
 	"provider":      providerFinding,
 	"incident":      incidentFinding,
+	"late":          lateFinding,
 	"needs_reauth":  reauthFinding,
 	"credentials":   expiringFinding,
 	"webhooks":      webhookFinding,
@@ -60,7 +61,6 @@ var wordings = map[string]func(evidence) finding{
 	"node":        clusterFinding("bad", "The cluster cannot reach all of its nodes", showNodes),
 	"damage":      clusterFinding("bad", "A node has lost writes", showNodes),
 	"version":     clusterFinding("bad", "A node runs an earlier version again", showNodes),
-	"late":        clusterFinding("bad", "Refreshes are late", showNodes),
 	"disk":        clusterFinding("warn", "A disk is nearly full", showNodes),
 	"certificate": clusterFinding("warn", "A certificate must be replaced", showNodes),
 	"kek":         clusterFinding("warn", "A node would not survive a restart", showNodes),
@@ -176,6 +176,13 @@ func pausedFinding(e evidence) finding {
 	return e.integrationFinding(finding{
 		Look: "warn", Title: e.Integration + " is paused", Since: e.Since, Cause: "An operator has paused it" + e.code() + ", so it gets no new tokens." + e.affected(),
 	}, button{Name: "Resume", Path: "/resume", Post: true, Main: true})
+}
+
+func lateFinding(e evidence) finding {
+	if e.Integration == "" {
+		return clusterFinding("bad", "Refreshes are late", showNodes)(e)
+	}
+	return e.integrationFinding(finding{Look: "bad", Title: "The refreshes of " + e.Integration + " are late", Cause: sentence(e.Text) + " " + sentence(e.Do)})
 }
 
 // partialOutageTitle returns the title of a finding about a provider that fails only for some accounts, or "" for

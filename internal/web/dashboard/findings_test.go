@@ -62,6 +62,7 @@ func TestEveryFindingHasATitleACauseAndAButton(t *testing.T) {
 		{xero("paused", "", "incident 7"), "xero is paused", "(incident 7)", "Resume"},
 		{xero("provider", "", "HTTP 503"), "The provider of xero fails", "(HTTP 503)", "Show details"},
 		{xero("provider", "host", "HTTP 503"), "A host fails for some accounts of xero", "The text.", "Show details"},
+		{xero("late", "", ""), "The refreshes of xero are late", "The text. The advice.", "Show details"},
 		{xero("ending", "", ""), "The provider retires what xero uses", "the text", "Show details"},
 		{xero("entry", "", ""), "The provider of xero differs from its entry", "the text", "Show details"},
 		{xero("needs_reauth", "", "invalid_grant"), "128 of 901 xero accounts need reauth (14%)", "(invalid_grant)", "Make 128 links"},

@@ -148,3 +148,12 @@ func TestTotalsSayHowManyAccountsRest(t *testing.T) {
 	p.Sees("/ui/", "accounts are active (1,800 resting)")
 	p.Sees("/ui/integrations/"+id, "2,000 active (1,800 resting)")
 }
+
+func TestIntegrationWhoseTokensExpireIsShownAsLate(t *testing.T) {
+	w := apitest.NewWorld(t)
+	id := w.Records[model.Ref{Tenant: "acme", ID: "sl"}].Integration
+	w.Facts = func(f *health.Facts) { f.Memory, f.Reports[0].Expired = health.Memory{}, []string{id} }
+	p := w.SignIn(t, apitest.AdminKey)
+	p.Sees("/ui/integrations", ">late<")
+	p.Sees("/ui/integrations/"+id, "The refreshes of "+id+" are late")
+}
