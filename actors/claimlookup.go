@@ -43,6 +43,16 @@ const (
 	missedWait = 30 * time.Second
 )
 
+// deadlineOf returns when a claim that the actor has just found has surely expired, by this node's clock alone. An
+// earlier leader made its claim before this node began to lead. It still gets the time to tell the claim's fate.
+func (a *account) deadlineOf(c *model.Claim) time.Time {
+	left := c.Lifetime
+	if c.Term < a.term && c.Node != a.sys.node && !c.FromBackup() {
+		left = min(left, max(left-time.Since(*a.shard.ledSince.Load()), missesUntilUncertain*fateTimeout))
+	}
+	return time.Now().Add(left)
+}
+
 // resolveClaim decides what to do about a claim that was found.
 func (a *account) resolveClaim() {
 	c, sys := a.rec.Claim, a.sys

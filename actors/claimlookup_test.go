@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/actors"
+	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry"
 )
 
 // absence is what becomes of the old owner when the shard is taken from it in
@@ -146,4 +148,30 @@ func loseShardLate(t *testing.T, p *pair, point actors.Point, away absence) {
 		t.Errorf("%s %q, generation %d, %+v", a.State, a.Reason, a.Generation, g)
 	}
 	p.inOrder(ref, grant)
+}
+
+// Nobody asks for a new token, so the new leader reads the claim only when the schedule comes to it.
+func TestClaimOfADeadNodeExpiresALifetimeAfterTheChangeOfLeader(t *testing.T) {
+	for _, leaderless := range []time.Duration{0, 10 * time.Second, 10 * time.Minute} {
+		t.Run(leaderless.String(), func(t *testing.T) {
+			inPair(t, func(t *testing.T, p *pair) {
+				p.ints.edit(func(in *registry.Integration) { in.Entry.RefreshRotation = catalog.Static })
+				ref, _ := p.account("crm")
+				old := p.members["n1"]
+				old.at(actors.PointSending, func() { p.cutOff("n1", "n2"); old.kill() })
+				if _, err := old.up().Refresh(t.Context(), ref, nil); err == nil {
+					t.Fatal("the dead node has completed its refresh")
+				}
+				time.Sleep(leaderless)
+				again := make(chan time.Time, 1)
+				p.members["n2"].at(actors.PointSending, func() { again <- time.Now() })
+				p.lead("n2")
+				led, lifetime := time.Now(), p.get(ref).Claim.Lifetime
+				const asking = 10 * time.Second // three questions to the dead node, and the pauses between them
+				if wait := (<-again).Sub(led); wait < lifetime || wait > lifetime+asking {
+					t.Errorf("the second try came after %v, and a claim lasts for %v", wait, lifetime)
+				}
+			})
+		})
+	}
 }

@@ -12,7 +12,8 @@ import (
 // planner returns the facts for the schedule of an account that the record and the clock give.
 func (sh *shard) planner(rec *model.Account, now time.Time) schedule.Planner {
 	p := schedule.Planner{Policy: &sh.sys.policy, Integration: sh.sys.integration(rec.Integration), Now: now.UTC(), Draw: rand.Float64(), Shard: sh.id}
-	p.UseInDoubt = !rec.Resting && rec.LastRefreshAt.Before(time.Unix(0, sh.ledSince.Load()))
+	led := sh.ledSince.Load()
+	p.UseInDoubt = !rec.Resting && led != nil && rec.LastRefreshAt.Before(*led)
 	if rec.LacksRefreshToken() && !rec.CanServe(0, now) {
 		p.ClockDoubt = sh.sys.clock.Wait(rec.ExpiresAt)
 	}

@@ -3,7 +3,6 @@ package actors
 import (
 	"context"
 	"errors"
-	"time"
 
 	"github.com/grantd/grantd/actors/imports"
 	"github.com/grantd/grantd/actors/protocol"
@@ -43,7 +42,7 @@ func (a *account) load() error {
 	}
 	a.exists, a.rec, a.rev, a.loaded = true, &rec, rev, true
 	if c := rec.Claim; c != nil && c.Attempt != a.claimAttempt {
-		a.claimAttempt, a.request = c.Attempt, schedule.Request{Deadline: time.Now().Add(c.Lifetime)}
+		a.claimAttempt, a.request = c.Attempt, schedule.Request{Deadline: a.deadlineOf(c)}
 		if sys := a.sys; c.Node == sys.node && c.Boot != sys.boot {
 			a.request.Gone, a.request.Unanswerable = sys.previousBootDeadline().Add(schedule.MaxTransitTime), true
 		}

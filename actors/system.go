@@ -148,7 +148,7 @@ type shard struct {
 	// term is the one in which this node owns the shard, for those that do not ask the
 	// shardActor; 0: it does not.
 	term     atomic.Uint64
-	ledSince atomic.Int64 // Unix time in nanoseconds
+	ledSince atomic.Pointer[time.Time] // when this node last began to lead; nil: never
 	proof    ownershipProver
 }
 
@@ -234,7 +234,7 @@ func (s *System) sweepIdle() {
 func (s *System) Lead(shard int, term uint64) {
 	s.Yield(shard)
 	sh := s.shards[shard]
-	sh.ledSince.Store(time.Now().UnixNano())
+	sh.ledSince.Store(new(time.Now()))
 	sh.tell(leadShard{term})
 	sh.term.Store(term)
 	sh.sched.Start()

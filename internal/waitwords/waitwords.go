@@ -28,7 +28,7 @@ var causes = map[wire.Cause]string{
 	wire.CauseOverloaded:     "the node has more work than it can do",
 	wire.CauseBackoff:        "the last attempt has failed",
 	wire.CauseLoginLimit:     "the account has used all logins that the provider allows for now",
-	wire.CauseInFlight:       "the provider has not answered yet",
+	wire.CauseInFlight:       "no answer of the provider is stored yet",
 	wire.CauseOutcomeUnknown: "an answer of the provider was lost, so the refresh token may be spent",
 	wire.CauseRestored:       "the refresh token is from a backup and may be spent",
 	wire.CauseUnconfirmed:    "a reported refusal of the credential is not confirmed yet",
