@@ -1,6 +1,7 @@
 // Package admission decides when grantd may call a provider. Every call that grantd makes by itself needs a
 // [Permit]. Package health says whether the provider can take the call, and places.go bounds how many calls
-// are in flight and how many begin in a second. [Load] says whether this node can take on another refresh.
+// are in flight and how many begin in a second. queues.go orders those that wait. [Load] says whether this node
+// can take on another refresh.
 package admission
 
 import (

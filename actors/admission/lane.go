@@ -23,6 +23,7 @@ type lane struct {
 	health  *health.Machine
 	waiting map[*health.Request]*Permit // those without a decision
 	places
+	queues
 	wake     *time.Timer
 	reopened chan struct{}      // is closed, and replaced, when a circuit closes
 	closed   *model.Unavailable // why the lane takes no more requests

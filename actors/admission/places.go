@@ -2,7 +2,6 @@ package admission
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"golang.org/x/time/rate"
@@ -21,8 +20,6 @@ type places struct {
 	refill     *time.Timer       // fires when the rate or the node may allow another call
 	inFlight   int
 	inFlightOf map[string]int // by tenant
-	// urgent calls have a caller that waits. They go before those of the schedule.
-	urgent, scheduled queue
 }
 
 const (
@@ -111,90 +108,6 @@ func (l *lane) end(p *Permit, why health.Event, now time.Time) {
 	}
 	delete(l.waiting, &p.request)
 	l.step(why, now)
-}
-
-// fillPlaces gives out the free places. When a provider ends a stall, all places become free at once, so scheduled
-// refreshes get only as many as the node has room for. A provider with limits could not make up for such a pause.
-func (l *lane) fillPlaces(now time.Time) {
-	l.fillFrom(&l.urgent, l.urgent.length, now)
-	room := l.scheduled.length
-	if room > 0 && l.work == model.WorkRefresh && !l.providerHasLimits() {
-		room = l.c.Load.Room()
-	}
-	l.fillFrom(&l.scheduled, room, now)
-}
-
-// fillFrom gives places to at most so many permits of a queue, and comes back for the others.
-func (l *lane) fillFrom(q *queue, most int, now time.Time) {
-	for p := l.next(q, now); p != nil; p, most = l.next(q, now), most-1 {
-		if most == 0 {
-			l.setTimer(&l.refill, FullPause)
-			return
-		}
-		if !l.takePlace(p, now) {
-			return
-		}
-		q.remove(p)
-	}
-}
-
-// next returns the permit of a queue that gets the next free place, or nil.
-func (l *lane) next(q *queue, now time.Time) *Permit {
-	for _, tenant := range q.turns {
-		if l.isWithinShare(tenant, now) {
-			return q.first(tenant)
-		}
-	}
-	return nil
-}
-
-// queue has permits that wait for a place. The tenants take turns. The zero value is empty.
-type queue struct {
-	turns    []string
-	byTenant map[string][]*Permit
-	length   int
-}
-
-func (q *queue) push(p *Permit) {
-	tenant := p.tenant()
-	if q.byTenant == nil {
-		q.byTenant = make(map[string][]*Permit)
-	}
-	if q.first(tenant) == nil {
-		q.turns = append(q.turns, tenant)
-	}
-	q.byTenant[tenant] = append(q.byTenant[tenant], p)
-	q.length++
-}
-
-// first returns the tenant's oldest permit, or nil.
-func (q *queue) first(tenant string) *Permit {
-	if waiting := q.byTenant[tenant]; len(waiting) > 0 {
-		return waiting[0]
-	}
-	return nil
-}
-
-// remove reports whether the queue had the permit. Its tenant's next turn comes after those of all others.
-func (q *queue) remove(p *Permit) bool {
-	tenant := p.tenant()
-	if !slices.Contains(q.byTenant[tenant], p) {
-		return false
-	}
-	q.length--
-	if q.turns, q.byTenant[tenant] = without(q.turns, tenant), without(q.byTenant[tenant], p); q.first(tenant) == nil {
-		delete(q.byTenant, tenant)
-	} else {
-		q.turns = append(q.turns, tenant)
-	}
-	return true
-}
-
-// without removes an element. It moves those before it, because the element is nearly always one of the first.
-func without[T comparable](s []T, element T) []T {
-	copy(s[1:], s[:slices.Index(s, element)])
-	clear(s[:1])
-	return s[1:]
 }
 
 func (p *Permit) tenant() string { return p.request.Account.Tenant }

@@ -39,7 +39,7 @@ type dueQueue struct {
 	// ready is since when the node could have begun what is in the queue: since the queue was
 	// empty, or its provider worked again.
 	ready time.Time
-	pace  catchUp
+	pace  CatchUp
 }
 
 const (

@@ -28,22 +28,22 @@ func Slack(a *model.Account) time.Duration {
 	return min(a.ExpiresAt.Sub(a.NextRefreshAt)/3, maxSlack)
 }
 
-// catchUp paces the overdue entries of a queue. Those that were planned within minRefreshStep begin together, as a
+// CatchUp paces the overdue entries of a queue. Those that were planned within minRefreshStep begin together, as a
 // batch. The zero value is ready.
-type catchUp struct {
+type CatchUp struct {
 	planned, begun time.Time // of the first entry of the last batch
 	tasks          int       // in that batch
 }
 
-// wait returns how long an entry waits for its turn. If that is 0, the entry counts as begun. No entry waits beyond
+// Wait returns how long an entry waits for its turn. If that is 0, the entry counts as begun. No entry waits beyond
 // its slack.
-func (c *catchUp) wait(e model.Due, now time.Time, slack func(model.Ref) time.Duration) time.Duration {
+func (c *CatchUp) Wait(e model.Due, now time.Time, slack func(model.Ref) time.Duration) time.Duration {
 	if gap := e.At.Sub(c.planned); gap >= minRefreshStep {
 		turn := c.begun.Add(min(gap/catchUpSpeed, time.Duration(c.tasks)*maxCatchUpPause))
 		if turn.After(now) && slack != nil && turn.Sub(e.At) < slack(e.Ref) {
 			return turn.Sub(now)
 		}
-		*c = catchUp{planned: e.At, begun: now}
+		*c = CatchUp{planned: e.At, begun: now}
 	}
 	c.tasks++
 	return 0

@@ -127,7 +127,7 @@ func (w *schedulerLoop) beginSome(now time.Time) error {
 			q.full = true
 			continue
 		}
-		if wait := q.pace.wait(q.entries[0], now, w.tasks.Slack); wait > 0 {
+		if wait := q.pace.Wait(q.entries[0], now, w.tasks.Slack); wait > 0 {
 			w.backlog.pause(q, now.Add(wait))
 			continue
 		}

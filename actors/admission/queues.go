@@ -1,0 +1,148 @@
+package admission
+
+import (
+	"slices"
+	"time"
+
+	"github.com/grantd/grantd/actors/schedule"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/time/instant"
+)
+
+// This file decides which of a lane's waiting calls gets the next place. All functions here are called with the
+// lane's lock held.
+
+type queues struct {
+	// urgent calls have a caller that waits.
+	urgent, scheduled queue
+	// served is the queue that got the last place, and inARow is how many it has got since the other one did.
+	served  *queue
+	inARow  int
+	catchUp schedule.CatchUp
+}
+
+const (
+	// A job that asks for many expired tokens can use up a provider's limit for hours, and the tokens of all other
+	// accounts would expire meanwhile. So overdue refreshes get overduePerCaller places for each that a caller gets.
+	// If their tokens have expired anyway, as after an outage, they get only one for callersPerExpired callers.
+	overduePerCaller, callersPerExpired = 3, 9
+	// minBacklogDelay is how late a refresh must be to count as a part of a backlog.
+	minBacklogDelay = 500 * time.Millisecond
+)
+
+// fillPlaces gives out the free places.
+func (l *lane) fillPlaces(now time.Time) {
+	for begun := 0; l.free() > 0; begun++ {
+		q, p := &l.urgent, l.next(&l.urgent, now)
+		if p == nil || l.scheduleGoesFirst(now) {
+			q, p = &l.scheduled, l.nextScheduled(begun, now)
+		}
+		if p == nil || !l.takePlace(p, now) {
+			return
+		}
+		if q.remove(p); q != l.served {
+			l.served, l.inARow = q, 0
+		}
+		l.inARow++
+	}
+}
+
+// scheduleGoesFirst reports whether a scheduled call gets the next place although a caller waits. That is needed
+// only where the provider has limits, because callers are refused elsewhere if their queue does not end.
+func (l *lane) scheduleGoesFirst(now time.Time) bool {
+	switch p := l.next(&l.scheduled, now); {
+	case p == nil || !l.providerHasLimits() || now.Sub(p.due()) < p.slack()/2:
+		return false
+	case !p.request.Account.Resting && !p.request.Account.CanServe(0, now):
+		return l.served == &l.urgent && l.inARow >= callersPerExpired
+	}
+	return l.served == &l.urgent || l.inARow < overduePerCaller
+}
+
+// nextScheduled returns the scheduled call that may begin after so many others have just done so, or nil. When a
+// provider ends a stall, all places become free at once, and the queue would take all of the node's processors. So
+// it is paced as the schedule is, unless the provider has limits and could not make up for the pauses.
+func (l *lane) nextScheduled(begun int, now time.Time) *Permit {
+	if p := l.next(&l.scheduled, now); p == nil || l.work != model.WorkRefresh || l.providerHasLimits() {
+		return p
+	}
+	if begun < l.c.Load.Room() {
+		for _, tenant := range l.scheduled.turns {
+			if p := l.scheduled.first(tenant); l.isWithinShare(tenant, now) && l.keepsPace(p, now) {
+				return p
+			}
+		}
+	}
+	l.setTimer(&l.refill, FullPause)
+	return nil
+}
+
+// keepsPace reports whether the pace of the backlog lets a scheduled call begin, and counts it as begun if so.
+func (l *lane) keepsPace(p *Permit, now time.Time) bool {
+	slack := func(model.Ref) time.Duration { return p.slack() }
+	return now.Sub(p.due()) < minBacklogDelay || l.catchUp.Wait(model.Due{At: p.due()}, now, slack) == 0
+}
+
+func (p *Permit) slack() time.Duration { return schedule.Slack(p.request.Account) }
+
+// due returns since when a scheduled call should have been made.
+func (p *Permit) due() time.Time { return instant.Sooner(p.request.Account.NextRefreshAt, p.since) }
+
+// next returns the permit of a queue that gets the next free place, or nil.
+func (l *lane) next(q *queue, now time.Time) *Permit {
+	for _, tenant := range q.turns {
+		if l.isWithinShare(tenant, now) {
+			return q.first(tenant)
+		}
+	}
+	return nil
+}
+
+// queue has permits that wait for a place. The tenants take turns. The zero value is empty.
+type queue struct {
+	turns    []string
+	byTenant map[string][]*Permit
+	length   int
+}
+
+func (q *queue) push(p *Permit) {
+	tenant := p.tenant()
+	if q.byTenant == nil {
+		q.byTenant = make(map[string][]*Permit)
+	}
+	if q.first(tenant) == nil {
+		q.turns = append(q.turns, tenant)
+	}
+	q.byTenant[tenant] = append(q.byTenant[tenant], p)
+	q.length++
+}
+
+// first returns the tenant's oldest permit, or nil.
+func (q *queue) first(tenant string) *Permit {
+	if waiting := q.byTenant[tenant]; len(waiting) > 0 {
+		return waiting[0]
+	}
+	return nil
+}
+
+// remove reports whether the queue had the permit. Its tenant's next turn comes after those of all others.
+func (q *queue) remove(p *Permit) bool {
+	tenant := p.tenant()
+	if !slices.Contains(q.byTenant[tenant], p) {
+		return false
+	}
+	q.length--
+	if q.turns, q.byTenant[tenant] = without(q.turns, tenant), without(q.byTenant[tenant], p); q.first(tenant) == nil {
+		delete(q.byTenant, tenant)
+	} else {
+		q.turns = append(q.turns, tenant)
+	}
+	return true
+}
+
+// without removes an element. It moves those before it, because the element is nearly always one of the first.
+func without[T comparable](s []T, element T) []T {
+	copy(s[1:], s[:slices.Index(s, element)])
+	clear(s[:1])
+	return s[1:]
+}
