@@ -189,8 +189,11 @@ func (m *nodeManager) register(ctx context.Context) (err error) {
 	}
 	p := m.env.provider
 	settings := map[string]any{"token_url": p.url + "/token", "revocation_url": p.url + "/revoke", "token_auth_method": "client_secret_basic", "refresh_rotation": "rotating"}
-	if p.grace > 0 {
-		settings["refresh_reuse_grace_seconds"] = int(p.grace.Seconds())
+	if p.config.grace > 0 {
+		settings["refresh_reuse_grace_seconds"] = int(p.config.grace.Seconds())
+	}
+	if limit := p.config.rateLimit; limit > 0 { // The burst is smaller than the provider's, because requests bunch up on their way.
+		settings["rate_limit"] = map[string]int{"requests_per_second": limit, "burst": limit / 4}
 	}
 	in := wire.NewIntegration{Provider: wire.ProviderCustom, ClientID: clientID, ClientSecret: clientSecret, Settings: map[string]json.RawMessage{}}
 	for name, value := range settings {

@@ -27,7 +27,7 @@ const accessTTL = time.Hour
 type provider struct {
 	*strict.Provider
 	url    string
-	grace  time.Duration
+	config providerConfig
 	cancel context.CancelFunc
 	served chan error
 
@@ -51,15 +51,17 @@ type providerConfig struct {
 	lifetime   time.Duration // of access tokens; 0: accessTTL
 	maxGrants  int           // 0: [strict.DefaultMaxGrants]
 	tokenBytes int           // 0: tokens are not padded
+	rateLimit  int           // in requests a second, which may also come at once; 0: none
 }
 
 // newProvider starts a provider.
 func newProvider(config providerConfig) (p *provider, err error) {
 	c := strict.Client{ID: clientID, Secret: model.NewSecret(clientSecret), Rotation: strict.RotationStrict}
+	c.RequestsPerSecond, c.Burst = float64(config.rateLimit), config.rateLimit
 	if config.grace > 0 {
 		c.Rotation, c.Grace = strict.RotationGrace, config.grace
 	}
-	p = &provider{grace: config.grace, served: make(chan error, 1), stopChanges: func() {}}
+	p = &provider{config: config, served: make(chan error, 1), stopChanges: func() {}}
 	p.Provider, err = strict.New(strict.Options{
 		Clients: []strict.Client{c}, AccessTTL: cmp.Or(config.lifetime, accessTTL), RecordCapacity: 1, MaxGrants: config.maxGrants, Received: p.receive,
 		TokenBytes: config.tokenBytes,

@@ -48,6 +48,8 @@ type ScaleConfig struct {
 	UnusedPercent int
 	// TokenBytes is the length of access tokens and refresh tokens, if they are to be longer than the provider's usual ones.
 	TokenBytes int
+	// RateLimit is how many token requests a second the provider accepts, and the integration knows of; 0: any number.
+	RateLimit int
 	// Wake is how many resting accounts a job asks for after the cluster was watched.
 	Wake int
 	// Watch is how long the cluster is measured.
@@ -85,6 +87,8 @@ type ScaleReport struct {
 	StartSeconds float64 `json:"start_seconds"`
 	// Replays counts refresh tokens that reached the provider twice, each of which has ended a grant.
 	Replays int `json:"replays"`
+	// RateLimited counts the requests that the provider has refused because of ScaleConfig.RateLimit.
+	RateLimited int `json:"rate_limited"`
 
 	due time.Time // from when on refreshes are due in all shards
 }
@@ -110,10 +114,13 @@ func Scale(ctx context.Context, c ScaleConfig) (r ScaleReport, err error) {
 	if c.TokenBytes < 0 || c.TokenBytes > maxTokenBytes {
 		return r, fmt.Errorf("bench: tokens of %d bytes; at most %d are possible", c.TokenBytes, maxTokenBytes)
 	}
+	if c.RateLimit < 0 {
+		return r, fmt.Errorf("bench: a rate limit of %d requests a second; it must not be negative", c.RateLimit)
+	}
 	if c.Progress == nil {
 		c.Progress = func(Progress) {}
 	}
-	env, err := newEnvironment(c.Program, providerConfig{lifetime: c.Lifetime, maxGrants: c.Accounts, tokenBytes: c.TokenBytes})
+	env, err := newEnvironment(c.Program, providerConfig{lifetime: c.Lifetime, maxGrants: c.Accounts, tokenBytes: c.TokenBytes, rateLimit: c.RateLimit})
 	if err != nil {
 		return r, err
 	}
@@ -132,7 +139,8 @@ func Scale(ctx context.Context, c ScaleConfig) (r ScaleReport, err error) {
 			return r, err
 		}
 	}
-	r.Replays = int(env.provider.Report().Replays)
+	seen := env.provider.Report()
+	r.Replays, r.RateLimited = int(seen.Replays), int(seen.RateLimited)
 	return r, nil
 }
 
@@ -193,15 +201,20 @@ func (r *ScaleReport) fill(ctx context.Context, c ScaleConfig, m *nodeManager) e
 // late is the histogram of how late scheduled refreshes begin.
 const late = "grantd_refresh_lateness_seconds"
 
+// laterThan counts the scheduled refreshes that began later than one of that histogram's bounds.
+func (u usage) laterThan(bound time.Duration) int {
+	return int(u[late+"_count"] - u[fmt.Sprintf(`%s_bucket{le="%g"}`, late, bound.Seconds())])
+}
+
 // catchUp lets the nodes do the refreshes that became due while the stores were still being filled. Nodes that
 // cannot keep up get as long as they are watched.
 func (r *ScaleReport) catchUp(ctx context.Context, c ScaleConfig, m *nodeManager) error {
 	c.Progress(Progress{"wait for refreshes", 0, 1})
 	sleepUntil(ctx, r.due)
-	for before, end := 0.0, time.Now().Add(c.Watch); time.Now().Before(end); {
+	for before, end := 0, time.Now().Add(c.Watch); time.Now().Before(end); {
 		sleepUntil(ctx, time.Now().Add(min(c.Watch, catchUpStep)))
 		now, err := m.usage(ctx)
-		overdue := now[late+"_count"] - now[late+`_bucket{le="1"}`]
+		overdue := now.laterThan(time.Second)
 		if err != nil || overdue == before {
 			return err
 		}
@@ -230,8 +243,8 @@ func (r *ScaleReport) watch(ctx context.Context, c ScaleConfig, m *nodeManager) 
 	refreshes := grown(late + "_count")
 	r.RefreshesPerSecond = refreshes / seconds
 	r.LateMeanSeconds = grown(late+"_sum") / max(refreshes, 1)
-	r.LateRefreshes = int(refreshes - grown(late+`_bucket{le="1"}`))
-	r.ExpiredRefreshes = int(refreshes - grown(late+`_bucket{le="60"}`))
+	r.LateRefreshes = after.laterThan(time.Second) - before.laterThan(time.Second)
+	r.ExpiredRefreshes = after.laterThan(time.Minute) - before.laterThan(time.Minute)
 	r.Processors = grown("process_cpu_seconds_total") / seconds
 	r.WrittenGiBPerDay = grown(writtenBytes) / seconds * (24 * time.Hour).Seconds() / (1 << 30)
 	r.MemoryMiB, r.DiskMiB = after["process_resident_memory_bytes"]/(1<<20), after["grantd_store_disk_bytes"]/(1<<20)
@@ -295,6 +308,7 @@ func (r ScaleReport) Write(w io.Writer) error {
 	fmt.Fprintf(out, "a token, median and p99\t%s, %s\n", ms(1000*r.TokenP50Seconds), ms(1000*r.TokenP99Seconds))
 	fmt.Fprintf(out, "tokens not returned\t%d of %d\n", r.TokensFailed, r.TokensAsked)
 	fmt.Fprintf(out, "refresh tokens sent twice\t%d\n", r.Replays)
+	fmt.Fprintf(out, "requests above the provider's limit\t%d\n", r.RateLimited)
 	fmt.Fprintf(out, "busy processors, all nodes\t%.2f\n", r.Processors)
 	fmt.Fprintf(out, "memory in MiB, all nodes\t%s\n", whole(r.MemoryMiB))
 	fmt.Fprintf(out, "disk in MiB, all nodes\t%s\n", whole(r.DiskMiB))

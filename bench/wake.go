@@ -28,12 +28,18 @@ type Woken struct {
 	Failed     int     `json:"failed"`
 	Seconds    float64 `json:"seconds"`
 	P99Seconds float64 `json:"p99_seconds"`
+	// ExpiredRefreshes counts the scheduled refreshes that the job has delayed by more than a minute.
+	ExpiredRefreshes int `json:"expired_refreshes"`
 }
 
 // wake runs that job, while the scheduled refreshes go on.
 func (r *ScaleReport) wake(ctx context.Context, c ScaleConfig, m *nodeManager) error {
 	if c.Wake == 0 {
 		return nil
+	}
+	before, err := m.usage(ctx)
+	if err != nil {
+		return err
 	}
 	var callers errgroup.Group
 	var failed, repeated atomic.Int64
@@ -64,7 +70,12 @@ func (r *ScaleReport) wake(ctx context.Context, c ScaleConfig, m *nodeManager) e
 	_ = callers.Wait() // failures are counted
 	slices.Sort(waits)
 	r.Woken = &Woken{Accounts: c.Wake, Repeated: int(repeated.Load()), Failed: int(failed.Load()), Seconds: time.Since(begin).Seconds(), P99Seconds: waits[len(waits)*99/100].Seconds()}
-	return ctx.Err()
+	if err := r.catchUp(ctx, c, m); err != nil { // A refresh is counted when it begins.
+		return err
+	}
+	after, err := m.usage(ctx)
+	r.Woken.ExpiredRefreshes = after.laterThan(time.Minute) - before.laterThan(time.Minute)
+	return err
 }
 
 // write adds rows to the table of a report. w may be nil.
@@ -73,5 +84,6 @@ func (w *Woken) write(out io.Writer) {
 		fmt.Fprintf(out, "resting accounts woken\t%d of %d, in %.0f s\n", w.Accounts-w.Failed, w.Accounts, w.Seconds)
 		fmt.Fprintf(out, "asked for more than once\t%d\n", w.Repeated)
 		fmt.Fprintf(out, "their first token, p99\t%s\n", ms(1000*w.P99Seconds))
+		fmt.Fprintf(out, "other refreshes over a minute late\t%d\n", w.ExpiredRefreshes)
 	}
 }

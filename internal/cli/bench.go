@@ -210,6 +210,7 @@ TMPDIR.`,
 			fs.IntVar(&c.Accounts, "accounts", 100_000, "`number` of accounts")
 			fs.IntVar(&inUse, "in-use", 100, "`percentage` of the accounts that are in use; the others rest")
 			fs.IntVar(&c.Wake, "wake", 0, "`number` of resting accounts whose tokens a job asks for afterwards")
+			fs.IntVar(&c.RateLimit, "rate-limit", 0, "`number` of token requests a second that the provider accepts; without it, there is no limit")
 			fs.IntVar(&c.TokenBytes, "token-bytes", 0, "pad access tokens and refresh tokens to this `length`")
 			registerDuration(fs, &c.Lifetime, "lifetime", time.Hour, "`time` for which access tokens are valid")
 			registerDuration(fs, &c.Watch, "watch", 2*time.Minute, "`time` for which the nodes are measured")

@@ -60,8 +60,8 @@ func TestBenchServesLivingGrantsWhileOthersAreRevoked(t *testing.T) {
 func TestBenchMeasuresManyAccounts(t *testing.T) {
 	t.Parallel()
 	var r bench.ScaleReport
-	out := runBench(t, &r, "scale", "--accounts", "300", "--in-use", "50", "--wake", "150", "--token-bytes", "2000", "--lifetime", "10m", "--watch", "100ms")
-	if r.Accounts != 300 || r.DiskMiB == 0 || r.TokensAsked == 0 || r.TokensFailed > 0 || r.StartSeconds == 0 || r.Replays != 0 || !strings.Contains(out, "150 of 150") {
+	out := runBench(t, &r, "scale", "--accounts", "300", "--in-use", "50", "--wake", "150", "--rate-limit", "200", "--token-bytes", "2000", "--lifetime", "10m", "--watch", "100ms")
+	if r.Accounts != 300 || r.DiskMiB == 0 || r.TokensAsked == 0 || r.TokensFailed > 0 || r.StartSeconds == 0 || r.Replays+r.Woken.ExpiredRefreshes != 0 || !strings.Contains(out, "150 of 150") {
 		t.Errorf("%+v\n%s", r, out)
 	}
 }
