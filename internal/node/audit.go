@@ -182,6 +182,12 @@ func (a auditLogs) Page(ctx context.Context, node string, group uint16, q audit.
 	if node != "" {
 		return a.core.auditPages().At(ctx, node, group, q)
 	}
+	// Records never change, and fetching them costs far more than searching them. So the leader is asked only
+	// for those that this node lacks, and thereby for where the log ends.
+	if p, err := a.core.ownAuditPage(ctx, group, q); err == nil && len(p.Records) > 0 {
+		p.Node = a.core.name
+		return p, nil
+	}
 	leader, _ := a.core.Member.Leader(group)
 	nodes := append([]string{a.core.name}, a.Copies(group)...)
 	return route.FirstAnswer(ctx, leader, nodes, func(ctx context.Context, node string) (audit.Page, error) {

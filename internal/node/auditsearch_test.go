@@ -31,9 +31,29 @@ func TestSearchOfTheAuditLogSaysWhoAnswered(t *testing.T) {
 			search()
 			return len(found.Entries) == n && slices.Equal(found.Nodes, []string{"n1", "n2", "n3"}) && len(found.FromReplica)+len(found.Unread) == 0
 		})
+		for i := range n { // Followers learn of a commit later than the leader, so they lack these records at first.
+			ref, recorder := nodetest.Ref(i), c.Core("n1").Audit
+			recorder.Record(audit.Entry{At: time.Now(), Request: "GET /token", Tenant: ref.Tenant, Account: ref.ID})
+			for recorder.Stats().Pending > 0 {
+				<-time.After(time.Millisecond)
+			}
+			exported := 0
+			err := c.Core("n2").AuditLog().Entries(t.Context(), began, time.Now(), nil, func(audit.Entry) error { exported++; return nil })
+			if search(); err != nil || exported != n+i+1 || len(found.Entries) != exported {
+				t.Fatalf("of %d entries, %d are found and %d exported: %v", n+i+1, len(found.Entries), exported, err)
+			}
+		}
+		c.Await(time.Minute, "the last node has all entries", func() bool {
+			logs := c.Core("n3").AuditLog().(audit.Logs)
+			return !slices.ContainsFunc(logs.Groups(), func(group uint16) bool {
+				own, _ := logs.Page(t.Context(), "n3", group, audit.Query{})
+				rest, _ := logs.Page(t.Context(), "", group, audit.Query{From: own.Head.Next})
+				return len(rest.Records) > 0
+			})
+		})
 		c.Kill("n1")
 		c.Kill("n2")
-		if search(); len(found.Entries) != n || !slices.Equal(found.Nodes, []string{"n3"}) || len(found.FromReplica) == 0 || len(found.Unread) > 0 {
+		if search(); len(found.Entries) != 2*n || !slices.Equal(found.Nodes, []string{"n3"}) || len(found.FromReplica) == 0 || len(found.Unread) > 0 {
 			t.Errorf("the last node has found %d entries at %q, %v from a replica and %v not at all", len(found.Entries), found.Nodes, found.FromReplica, found.Unread)
 		}
 	})
