@@ -31,7 +31,7 @@ func (s *System) ShardAccounts(ctx context.Context, shard int, q model.Query) (p
 		defer cancel()
 		s.pacer.Do(patience, func() {
 			if err = ctx.Err(); err == nil {
-				page, err = listing.Scan(q, s.shards[shard].store.Search)
+				page, err = listing.Scan(q, s.shards[shard].searchYielding)
 			}
 		})
 	}
@@ -53,6 +53,15 @@ func (s *System) Accounts(ctx context.Context, q model.Query) (model.Page, error
 	return listing.Merge(ctx, q, sources)
 }
 
+// searchYielding is the store's search for long reads, which let requests for tokens interrupt them.
+func (sh *shard) searchYielding(q model.Query, skip func(*model.Account) bool, fn func(model.Account) bool) error {
+	var y pace.Yielder
+	if skips := skip; skips != nil {
+		skip = func(outline *model.Account) bool { y.Yield(); return skips(outline) }
+	}
+	return sh.store.Search(q, skip, func(a model.Account) bool { y.Yield(); return fn(a) })
+}
+
 // searchBatch is how many accounts are read at once.
 const searchBatch = 256
 
@@ -67,7 +76,7 @@ func (sh *shard) scan(ctx context.Context, q model.Query, rest time.Duration, wa
 		var found []model.Account
 		begun := time.Now()
 		n = 0
-		err := sh.store.Search(q, skip, func(a model.Account) bool {
+		err := sh.searchYielding(q, skip, func(a model.Account) bool {
 			if q.After, n = a.Ref, n+1; wanted(&a) {
 				found = append(found, a)
 			}

@@ -8,6 +8,7 @@ import (
 	"fmt"
 
 	"github.com/grantd/grantd/internal/audit"
+	"github.com/grantd/grantd/internal/time/pace"
 )
 
 // auditKey is the key of the audit log's head.
@@ -52,8 +53,10 @@ func (g *Group) AuditHead() (h audit.Head, rev uint64, err error) {
 // AuditRecords returns records of the audit log from a number on, in order: at least one, if there
 // is any, and no more than fit into about size bytes.
 func (g *Group) AuditRecords(from uint64, size int) (records []audit.Stored, err error) {
+	var y pace.Yielder
 	span := numberSpan(auditKey, from)
 	err = g.Scan(span.Lo, span.Hi, func(key, value []byte, _ uint64) (bool, error) {
+		y.Yield()
 		if len(key) != len(auditKey)+8 {
 			return false, damaged("key of the audit log", fmt.Errorf("%d bytes", len(key)))
 		}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/audit/signature"
+	"github.com/grantd/grantd/internal/time/pace"
 )
 
 // pageBytes is about how large a page of records is.
@@ -76,8 +77,8 @@ type Logs interface {
 	Groups() []uint16
 	// Copies returns the nodes that hold a copy of a log.
 	Copies(group uint16) []string
-	// Page reads a page from a node's copy or, if node is empty, from that of the owner or
-	// another one.
+	// Page reads a page from a node's copy or, if node is empty, from any copy that has some of the records. A page
+	// without records then comes from the owner, if it answers.
 	Page(ctx context.Context, node string, group uint16, q Query) (Page, error)
 	// Pace runs a short step of a long read when the node has time for it, or when patience ends.
 	Pace(patience context.Context, step func())
@@ -98,7 +99,7 @@ func Entries(ctx context.Context, logs Logs, since, until time.Time, needs Needs
 		}
 	}
 	heap.Init(&all)
-	for len(all) > 0 {
+	for y := new(pace.Yielder); len(all) > 0; y.Yield() {
 		r := all[0]
 		if err := fn(r.entries[0]); err != nil {
 			return err

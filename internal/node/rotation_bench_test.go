@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/envelope/rotation"
+	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/internal/web/httpapi"
 	"github.com/grantd/grantd/wire"
@@ -28,15 +29,7 @@ func BenchmarkReseal(b *testing.B) {
 	}
 	x := startBench(b, "http://127.0.0.1/token", nil)
 	each(128, n, func(i int) { x.importIdle(b, i, 24*time.Hour) })
-	_, key, err := x.core.Registry.CreateKey(b.Context(), access.Key{Tenant: "*", Permissions: []string{wire.PermTokensRead}})
-	if err != nil {
-		b.Fatal(err)
-	}
-	addr := serveBench(b, httpapi.Server(x.api(x.core.AuditLog())))
-	clients := make([]*client, 64)
-	for i := range clients {
-		clients[i] = clientOf(b, addr, "/v1/accounts/"+idleRef(i*(n/len(clients))).String()+"/token", key.Reveal())
-	}
+	clients := x.tokenCallers(b, func(i int) model.Ref { return idleRef(i * (n / callerCount)) })
 	tenant := 0
 	for name, pause := range map[string]time.Duration{"saturated": 0, "2000 a second": 32 * time.Millisecond} {
 		b.Run(name, func(b *testing.B) {
@@ -63,6 +56,22 @@ func BenchmarkReseal(b *testing.B) {
 			}
 		})
 	}
+}
+
+const callerCount = 64
+
+// tokenCallers returns clients that each ask for the token of one account over HTTP.
+func (x *bench) tokenCallers(b *testing.B, account func(caller int) model.Ref) []*client {
+	_, key, err := x.core.Registry.CreateKey(b.Context(), access.Key{Tenant: "*", Permissions: []string{wire.PermTokensRead}})
+	if err != nil {
+		b.Fatal(err)
+	}
+	addr := serveBench(b, httpapi.Server(x.api(x.core.AuditLog())))
+	clients := make([]*client, callerCount)
+	for i := range clients {
+		clients[i] = clientOf(b, addr, "/v1/accounts/"+account(i).String()+"/token", key.Reveal())
+	}
+	return clients
 }
 
 // slowest has all clients ask for roundTime, with pauses, and returns the 99th percentile of the

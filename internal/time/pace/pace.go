@@ -19,6 +19,8 @@ type Pacer struct {
 	once sync.Once
 	// turn has the time at which the next step may begin. It is empty while a step runs.
 	turn chan time.Time
+	// yielder belongs to the step that has the turn.
+	yielder Yielder
 }
 
 // Do runs step, which should take a few milliseconds and must not wait for the network. If patience ends before
@@ -41,6 +43,7 @@ func (p *Pacer) Do(patience context.Context, step func()) {
 	}
 	begun := time.Now()
 	step()
+	p.yielder.Yield()
 	took, credit := time.Since(begun), min(begun.Sub(next), burst)
 	next = begun.Add(took + min(took-credit, burst))
 }
