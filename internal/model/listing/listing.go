@@ -32,6 +32,8 @@ const (
 	maxShardBytes = 128 << 10
 	// leastBatch is the smallest number of accounts that a shard is asked for.
 	leastBatch = 16
+	// usualBatch is enough for a page of 1,000 accounts from 32 shards.
+	usualBatch = 64
 	// atOnce is how many shards are asked at the same time.
 	atOnce = 8
 )
@@ -68,6 +70,9 @@ func Scan(q model.Query, read Reader) (model.Page, error) {
 		}
 		looked, last = looked+1, a.Ref
 		if matches(&q, &a) {
+			if len(page.Accounts) == 2 { // Lookups find one or two. Accounts are large, so a longer list grows only once.
+				page.Accounts = slices.Grow(page.Accounts, min(max(q.Limit-2, 0), usualBatch))
+			}
 			page.Accounts = append(page.Accounts, a)
 			size += weight(&a)
 		}
@@ -159,10 +164,11 @@ func Merge(ctx context.Context, q model.Query, sources []Source) (model.Page, er
 	q.Match.GrantID = nil // each shard has checked it, and accounts from other nodes come without it
 	heap.Init(&m)
 	var page model.Page
-	looked := 0
+	looked, found := 0, 0
 	for _, f := range m {
-		looked += f.looked()
+		looked, found = looked+f.looked(), found+len(f.buf)
 	}
+	page.Accounts = slices.Grow(page.Accounts, min(found, max(q.Limit, 0)))
 	for size := 0; len(m) > 0; {
 		if len(page.Accounts) == q.Limit || size > maxPageBytes {
 			return page, nil
