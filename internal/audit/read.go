@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/audit/signature"
-	"github.com/grantd/grantd/internal/time/pace"
 )
 
 // pageBytes is about how large a page of records is.
@@ -99,7 +98,7 @@ func Entries(ctx context.Context, logs Logs, since, until time.Time, needs Needs
 		}
 	}
 	heap.Init(&all)
-	for y := new(pace.Yielder); len(all) > 0; y.Yield() {
+	for len(all) > 0 {
 		r := all[0]
 		if err := fn(r.entries[0]); err != nil {
 			return err

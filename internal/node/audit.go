@@ -13,6 +13,7 @@ import (
 	"github.com/grantd/grantd/internal/audit"
 	"github.com/grantd/grantd/internal/audit/signature"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/time/pace"
 	"github.com/grantd/grantd/internal/time/retry"
 	"github.com/grantd/grantd/internal/web/httpapi"
 	"github.com/grantd/grantd/storage"
@@ -152,7 +153,8 @@ func (a auditLogs) Record(e audit.Entry) { a.core.Audit.Record(e) }
 
 // Entries implements httpapi.Audit.
 func (a auditLogs) Entries(ctx context.Context, since, until time.Time, needs audit.Needs, fn func(audit.Entry) error) error {
-	return audit.Entries(ctx, a, since, until, needs, fn)
+	var y pace.Yielder
+	return audit.Entries(ctx, a, since, until, needs, func(e audit.Entry) error { y.Yield(); return fn(e) })
 }
 
 // Find implements httpapi.Audit.
