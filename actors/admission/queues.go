@@ -15,17 +15,14 @@ import (
 type queues struct {
 	// urgent calls have a caller that waits.
 	urgent, scheduled queue
-	// served is the queue that got the last place, and inARow is how many it has got since the other one did.
-	served  *queue
-	inARow  int
-	catchUp schedule.CatchUp
+	// sinceCaller is how many scheduled calls have left their queue since an urgent one did.
+	sinceCaller int
+	catchUp     schedule.CatchUp
 }
 
 const (
-	// A job that asks for many expired tokens can use up a provider's limit for hours, and the tokens of all other
-	// accounts would expire meanwhile. So overdue refreshes get overduePerCaller places for each that a caller gets.
-	// If their tokens have expired anyway, as after an outage, they get only one for callersPerExpired callers.
-	overduePerCaller, callersPerExpired = 3, 9
+	// overduePerCaller is how many scheduled calls may go before one caller.
+	overduePerCaller = 3
 	// minBacklogDelay is how late a refresh must be to count as a part of a backlog.
 	minBacklogDelay = 500 * time.Millisecond
 )
@@ -34,29 +31,28 @@ const (
 func (l *lane) fillPlaces(now time.Time) {
 	for begun := 0; l.free() > 0; begun++ {
 		q, p := &l.urgent, l.next(&l.urgent, now)
-		if p == nil || l.scheduleGoesFirst(now) {
+		if p == nil || l.waitsForSchedule(p, now) {
 			q, p = &l.scheduled, l.nextScheduled(begun, now)
 		}
 		if p == nil || !l.takePlace(p, now) {
 			return
 		}
-		if q.remove(p); q != l.served {
-			l.served, l.inARow = q, 0
+		q.remove(p)
+		if l.sinceCaller++; q == &l.urgent {
+			l.sinceCaller = 0
 		}
-		l.inARow++
 	}
 }
 
-// scheduleGoesFirst reports whether a scheduled call gets the next place although a caller waits. That is needed
-// only where the provider has limits, because callers are refused elsewhere if their queue does not end.
-func (l *lane) scheduleGoesFirst(now time.Time) bool {
-	switch p := l.next(&l.scheduled, now); {
-	case p == nil || !l.providerHasLimits() || now.Sub(p.due()) < p.slack()/2:
+// waitsForSchedule reports whether a caller leaves the next place to a scheduled call. A job that wakes accounts or
+// forces refreshes could use up a provider's limit for hours, while the tokens of all other accounts expire. Without
+// such a limit, callers are refused before that.
+func (l *lane) waitsForSchedule(caller *Permit, now time.Time) bool {
+	if a := caller.request.Account; !a.Resting && !a.CanServe(0, now) { // The schedule owes this refresh anyway.
 		return false
-	case !p.request.Account.Resting && !p.request.Account.CanServe(0, now):
-		return l.served == &l.urgent && l.inARow >= callersPerExpired
 	}
-	return l.served == &l.urgent || l.inARow < overduePerCaller
+	p := l.next(&l.scheduled, now)
+	return p != nil && l.providerHasLimits() && p.isOverdue(now) && l.sinceCaller < overduePerCaller
 }
 
 // nextScheduled returns the scheduled call that may begin after so many others have just done so, or nil. When a
@@ -79,11 +75,11 @@ func (l *lane) nextScheduled(begun int, now time.Time) *Permit {
 
 // keepsPace reports whether the pace of the backlog lets a scheduled call begin, and counts it as begun if so.
 func (l *lane) keepsPace(p *Permit, now time.Time) bool {
-	slack := func(model.Ref) time.Duration { return p.slack() }
-	return now.Sub(p.due()) < minBacklogDelay || l.catchUp.Wait(model.Due{At: p.due()}, now, slack) == 0
+	slack := func(model.Ref) time.Duration { return schedule.Slack(p.request.Account) }
+	return !p.isOverdue(now) || l.catchUp.Wait(model.Due{At: p.due()}, now, slack) == 0
 }
 
-func (p *Permit) slack() time.Duration { return schedule.Slack(p.request.Account) }
+func (p *Permit) isOverdue(now time.Time) bool { return now.Sub(p.due()) >= minBacklogDelay }
 
 // due returns since when a scheduled call should have been made.
 func (p *Permit) due() time.Time { return instant.Sooner(p.request.Account.NextRefreshAt, p.since) }

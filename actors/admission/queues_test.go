@@ -30,28 +30,27 @@ func finish(all []*refresh) (count int) {
 
 func TestCallersAndTheScheduleShareAProvidersLimit(t *testing.T) {
 	const places, s = 100, time.Second
-	for _, limits := range []string{`{"concurrency": 1}`, `{"requests_per_second": 100}`} {
+	for _, limits := range []string{`{"concurrency": 1}`, `{"requests_per_second": 250}`} {
 		for name, c := range map[string]struct {
-			late, left time.Duration
-			resting    bool
-			want       int // of the places, for the schedule
+			late, left time.Duration // of the scheduled refreshes
+			callerLeft time.Duration
+			resting    bool // the callers' accounts
+			want       int  // of the places, for the schedule
 		}{
-			"on time":              {left: 120 * s},
-			"a little late":        {late: 10 * s, left: 110 * s},
-			"overdue":              {late: 20 * s, left: 100 * s, want: 75},
-			"a short-lived token":  {late: 2 * s, left: 10 * s, want: 75},
-			"after an outage":      {late: time.Hour, left: -s, want: 10},
-			"resting, and on time": {left: -time.Hour, resting: true},
-			"resting, and overdue": {late: 20 * s, left: -time.Hour, resting: true, want: 75},
+			"the schedule is on time":          {left: 120 * s, resting: true},
+			"a job wakes accounts":             {late: s, left: 100 * s, resting: true, want: 75},
+			"a job forces refreshes":           {late: s, left: 100 * s, callerLeft: time.Hour, want: 75},
+			"tokens have expired beside a job": {late: time.Hour, left: -s, resting: true, want: 75},
+			"callers after an outage":          {late: time.Hour, left: -s},
 		} {
 			onNode(t, func(t *testing.T, n *node) {
 				n.limit(limits)
 				first := n.enter(client("a"), requested)
 				var callers, refreshes []*refresh
 				for range places {
-					a := overdue("a", c.late, c.left)
+					a := overdue("b", -time.Hour, c.callerLeft)
 					a.Resting = c.resting
-					callers, refreshes = append(callers, n.enter(client("b"), requested)), append(refreshes, n.enter(a, scheduled))
+					callers, refreshes = append(callers, n.enter(a, requested)), append(refreshes, n.enter(overdue("a", c.late, c.left), scheduled))
 				}
 				first.end(succeeded)
 				got := 0
