@@ -193,7 +193,7 @@ func (m *nodeManager) register(ctx context.Context) (err error) {
 		settings["refresh_reuse_grace_seconds"] = int(p.config.grace.Seconds())
 	}
 	if limit := p.config.rateLimit; limit > 0 { // The burst is smaller than the provider's, because requests bunch up on their way.
-		settings["rate_limit"] = map[string]int{"requests_per_second": limit, "burst": limit / 4}
+		settings["rate_limit"] = map[string]int{"requests_per_second": limit, "burst": max(1, limit/4)}
 	}
 	in := wire.NewIntegration{Provider: wire.ProviderCustom, ClientID: clientID, ClientSecret: clientSecret, Settings: map[string]json.RawMessage{}}
 	for name, value := range settings {

@@ -109,7 +109,7 @@ func Scale(ctx context.Context, c ScaleConfig) (r ScaleReport, err error) {
 		return r, fmt.Errorf("bench: tokens that live for %v; with unused accounts, at most %v are possible", c.Lifetime, maxRestingLifetime)
 	}
 	if resting := c.Accounts / 100 * c.UnusedPercent; c.Wake < 0 || c.Wake > resting {
-		return r, fmt.Errorf("bench: %d accounts to wake; with this share in use, 0 to %d are possible", c.Wake, resting)
+		return r, fmt.Errorf("bench: %d accounts to wake; with %d percent in use, 0 to %d are possible", c.Wake, 100-c.UnusedPercent, resting)
 	}
 	if c.TokenBytes < 0 || c.TokenBytes > maxTokenBytes {
 		return r, fmt.Errorf("bench: tokens of %d bytes; at most %d are possible", c.TokenBytes, maxTokenBytes)
