@@ -55,11 +55,10 @@ func (a Question[Q, A]) AtOwner(ctx context.Context, group uint16, q Q) (answer 
 	return a.At(ctx, owner, group, q)
 }
 
-// AtReplica asks the node that owns the group, then this one, then the others that have a
-// replica, until one answers.
+// AtReplica asks the node that owns the group, and then those that have a replica, until one answers.
 func (a Question[Q, A]) AtReplica(ctx context.Context, group uint16, q Q) (A, error) {
 	owner, _ := a.Member.Leader(group)
-	nodes := append([]string{a.Member.name}, a.Member.Copies(group)...)
+	nodes := route.WithSelf(a.Member.Copies(group), a.Member.name, a.Member.JustReturned())
 	return route.FirstAnswer(ctx, owner, nodes, func(ctx context.Context, node string) (A, error) {
 		return a.At(ctx, node, group, q)
 	})

@@ -17,3 +17,12 @@ func FirstAnswer[T any](ctx context.Context, leader string, nodes []string, ask 
 	}
 	return answer, err
 }
+
+// WithSelf returns the order in which a node asks the replicas of a group. Its own comes first, unless the node has
+// just returned and may lack all that was written while it was away.
+func WithSelf(replicas []string, self string, justReturned bool) []string {
+	if justReturned {
+		return append(without(replicas, self), self)
+	}
+	return append([]string{self}, without(replicas, self)...)
+}

@@ -692,3 +692,23 @@ func TestListsMergeTheShardsOfAllNodes(t *testing.T) {
 		}
 	})
 }
+
+func TestNodeThatHasJustReturnedListsItsOwnReplicaLast(t *testing.T) {
+	all := []model.Account{{Ref: model.Ref{Tenant: "acme", ID: "a"}}, {Ref: model.Ref{Tenant: "acme", ID: "b"}}}
+	for _, c := range []struct {
+		returned bool
+		down     map[string]error
+		want     int
+	}{{want: 1}, {returned: true, want: 2}, {returned: true, down: map[string]error{"n2": errors.New("down")}, want: 1}} {
+		synctest.Test(t, func(t *testing.T) {
+			r := route.New(route.Config{
+				Self: "n1", Shards: 1, Local: &node{list: all[:1]}, Peers: &peers{nodes: map[string]*node{"n2": {list: all}}, down: c.down},
+				Leader: func(int) (string, uint64) { return "", 0 }, Replicas: func(int) []string { return []string{"n1", "n2"} },
+				LocalReplica: func(int) bool { return true }, JustReturned: func() bool { return c.returned },
+			})
+			if page, err := r.Accounts(t.Context(), model.Query{Limit: 9}); err != nil || len(page.Accounts) != c.want {
+				t.Errorf("%+v: %d accounts, %v", c, len(page.Accounts), err)
+			}
+		})
+	}
+}

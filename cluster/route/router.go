@@ -498,18 +498,16 @@ func (r *Router) Accounts(ctx context.Context, q model.Query) (model.Page, error
 }
 
 // shardAccounts returns a page of one shard. Without a read lease it asks the owner first, so that callers
-// find the accounts that they just made, then this node's replica, then the others.
+// find the accounts that they just made, and then the replicas.
 func (r *Router) shardAccounts(ctx context.Context, shard int, q model.Query) (model.Page, error) {
 	if r.mayHoldLease(shard) {
 		if page, ok := r.cfg.Leased.ShardAccounts(ctx, shard, q); ok {
 			return page, nil
 		}
 	}
-	nodes := r.cfg.Replicas(shard)
+	nodes := without(r.cfg.Replicas(shard), r.cfg.Self)
 	if r.cfg.LocalReplica(shard) {
-		nodes = append([]string{r.cfg.Self}, without(nodes, r.cfg.Self)...)
-	} else {
-		nodes = without(nodes, r.cfg.Self)
+		nodes = WithSelf(nodes, r.cfg.Self, r.cfg.JustReturned())
 	}
 	leader, _ := r.cfg.Leader(shard)
 	page, err := FirstAnswer(ctx, leader, nodes, func(ctx context.Context, node string) (model.Page, error) {

@@ -191,7 +191,7 @@ func (a auditLogs) Page(ctx context.Context, node string, group uint16, q audit.
 		return p, nil
 	}
 	leader, _ := a.core.Member.Leader(group)
-	nodes := append([]string{a.core.name}, a.Copies(group)...)
+	nodes := route.WithSelf(a.Copies(group), a.core.name, a.core.Member.JustReturned())
 	return route.FirstAnswer(ctx, leader, nodes, func(ctx context.Context, node string) (audit.Page, error) {
 		p, err := a.core.auditPages().At(ctx, node, group, q)
 		p.Node, p.FromReplica = node, node != leader
