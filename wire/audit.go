@@ -41,10 +41,12 @@ type AuditVerification struct {
 	Faults  []AuditFault `json:"faults"`
 }
 
-// AuditFault is a place at which a copy of the audit log is not what was written.
+// AuditFault is a place at which a copy of the audit log is not what was written, or could not be read.
 type AuditFault struct {
 	Shard   int    `json:"shard"`
 	Node    string `json:"node"`
 	Record  uint64 `json:"record"` // 0: the end of the log
 	Problem string `json:"problem"`
+	// Unread is set if the copy could not be read, as when its node is down. It may be unchanged.
+	Unread bool `json:"unread,omitempty"`
 }

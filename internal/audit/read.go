@@ -176,7 +176,10 @@ func (r *readers) Pop() any {
 	return last
 }
 
-// Fault is a place of a log that was changed.
+// ErrUnread marks a [Fault] that shows no change, because the copy could not be checked.
+var ErrUnread = errors.New("the copy could not be read")
+
+// Fault is a place of a log that was changed, or could not be read.
 type Fault struct {
 	Group  uint16
 	Node   string
@@ -206,7 +209,7 @@ func verifyCopy(ctx context.Context, logs Logs, node string, group uint16, keys 
 	for q := (Query{From: 0}); ; {
 		page, err := logs.Page(ctx, node, group, q)
 		if err != nil {
-			return n, &Fault{group, node, q.From, err}
+			return n, &Fault{group, node, q.From, fmt.Errorf("%w: %w", ErrUnread, err)}
 		}
 		if q.From < page.Head.First { // the first page, or the oldest were removed meanwhile
 			q.From, chain = page.Head.First, from(page.Head.First, keys)

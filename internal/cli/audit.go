@@ -139,14 +139,18 @@ func reportVerification(in *input, v wire.AuditVerification) error {
 	}
 	t := newTable(in.Stdout)
 	t.row("SHARD", "NODE", "RECORD", "PROBLEM")
+	verdict := "some copies of the audit log could not be checked; no change was found in what could be read"
 	for _, f := range v.Faults {
-		record := "end"
+		record := "-"
+		if !f.Unread {
+			record, verdict = "end", "the audit log is not as it was written"
+		}
 		if f.Record != 0 {
 			record = fmt.Sprint(f.Record)
 		}
 		t.row(fmt.Sprint(f.Shard), f.Node, record, f.Problem)
 	}
-	return errors.Join(t.flush(), errors.New("the audit log is not as it was written"))
+	return errors.Join(t.flush(), errors.New(verdict))
 }
 
 // verifyExport checks a file that audit export has written.

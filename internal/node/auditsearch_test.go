@@ -1,6 +1,7 @@
 package node_test
 
 import (
+	"errors"
 	"slices"
 	"testing"
 	"testing/synctest"
@@ -55,6 +56,10 @@ func TestSearchOfTheAuditLogSaysWhoAnswered(t *testing.T) {
 		c.Kill("n2")
 		if search(); len(found.Entries) != 2*n || !slices.Equal(found.Nodes, []string{"n3"}) || len(found.FromReplica) == 0 || len(found.Unread) > 0 {
 			t.Errorf("the last node has found %d entries at %q, %v from a replica and %v not at all", len(found.Entries), found.Nodes, found.FromReplica, found.Unread)
+		}
+		_, faults, err := c.Core("n3").AuditLog().Verify(t.Context())
+		if err != nil || len(faults) == 0 || slices.ContainsFunc(faults, func(f audit.Fault) bool { return !errors.Is(f.Err, audit.ErrUnread) }) {
+			t.Errorf("the copies of dead nodes count as %v: %v", faults, err)
 		}
 	})
 }

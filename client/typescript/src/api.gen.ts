@@ -298,13 +298,15 @@ export type AuditEntry = {
   lost?: number
 }
 
-/** A place at which a copy of the audit log has changed. */
+/** A place at which a copy of the audit log has changed, or could not be read. */
 export type AuditFault = {
   shard: number
   node: string
   /** The number of the record, or 0 for the end of the log. */
   record: number
   problem: string
+  /** True if the copy could not be read, as when its node is down. It may be unchanged. */
+  unread?: boolean
 }
 
 /** A page of the audit log. The log has one part for each shard, and one for the rest. */

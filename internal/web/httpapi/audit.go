@@ -188,7 +188,7 @@ func (a *api) verifyAudit(req *request) error {
 	_ = c.SetWriteDeadline(time.Now().Add(writeTimeout))
 	out := wire.AuditVerification{Records: records, Faults: make([]wire.AuditFault, len(faults))}
 	for i, f := range faults {
-		out.Faults[i] = wire.AuditFault{Shard: int(f.Group), Node: f.Node, Record: f.Number, Problem: f.Err.Error()}
+		out.Faults[i] = wire.AuditFault{Shard: int(f.Group), Node: f.Node, Record: f.Number, Problem: f.Err.Error(), Unread: errors.Is(f.Err, audit.ErrUnread)}
 	}
 	return req.json(http.StatusOK, out)
 }

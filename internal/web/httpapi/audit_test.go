@@ -75,8 +75,9 @@ func TestRequestsAreAudited(t *testing.T) {
 			t.Errorf("%s: %d, want %d", key, rec.Code, want)
 		}
 	}
-	w.Audit.Faults = []audit.Fault{{Group: 3, Node: "n1", Number: 5, Err: errors.New("it was changed")}}
-	if rec := w.Call("POST", "/v1/audit/verify", apitest.AdminKey, ""); rec.Code != 200 || !strings.Contains(rec.Body.String(), `{"shard":3,"node":"n1","record":5,"problem":"it was changed"}`) {
+	w.Audit.Faults = []audit.Fault{{Group: 3, Node: "n1", Number: 5, Err: errors.New("it was changed")}, {Err: audit.ErrUnread}}
+	if rec := w.Call("POST", "/v1/audit/verify", apitest.AdminKey, ""); rec.Code != 200 || !strings.Contains(rec.Body.String(), `{"shard":3,"node":"n1","record":5,"problem":"it was changed"}`) ||
+		!strings.Contains(rec.Body.String(), `"unread":true`) {
 		t.Errorf("%d %s", rec.Code, rec.Body)
 	}
 }
