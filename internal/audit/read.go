@@ -22,12 +22,16 @@ type Query struct {
 	Since time.Time `json:"since,omitzero"`
 	// Before is the first record that is not needed; 0: all are.
 	Before uint64 `json:"before,omitempty"`
+	// Verifies asks for [Page.Damage] in place of an error, whose cause would not reach another node.
+	Verifies bool `json:"verifies,omitempty"`
 }
 
 // Page has records that follow each other, and the head as it was before they were read.
 type Page struct {
 	Head    Head     `json:"head"`
 	Records []Stored `json:"records,omitempty"`
+	// Damage says which stored data is invalid. The page then has nothing else.
+	Damage string `json:"damage,omitempty"`
 	// Node has answered, and FromReplica says that it does not lead the group. [Logs.Page] sets them if
 	// it chooses the node.
 	Node        string `json:"-"`
@@ -206,10 +210,13 @@ func Verify(ctx context.Context, logs Logs, keys []signature.Public) (records in
 
 func verifyCopy(ctx context.Context, logs Logs, node string, group uint16, keys []signature.Public) (n int, fault *Fault) {
 	chain := from(0, keys)
-	for q := (Query{From: 0}); ; {
+	for q := (Query{Verifies: true}); ; {
 		page, err := logs.Page(ctx, node, group, q)
 		if err != nil {
 			return n, &Fault{group, node, q.From, fmt.Errorf("%w: %w", ErrUnread, err)}
+		}
+		if page.Damage != "" {
+			return n, &Fault{group, node, q.From, errors.New(page.Damage)}
 		}
 		if q.From < page.Head.First { // the first page, or the oldest were removed meanwhile
 			q.From, chain = page.Head.First, from(page.Head.First, keys)

@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -137,20 +138,31 @@ func reportVerification(in *input, v wire.AuditVerification) error {
 		_, err := fmt.Fprintf(in.Stdout, "The audit log is as it was written: %d records checked, in all copies.\n", v.Records)
 		return err
 	}
+	var changed []wire.AuditFault
+	unread := make(map[string][]wire.AuditFault)
+	for _, f := range v.Faults {
+		if f.Unread {
+			unread[f.Node] = append(unread[f.Node], f)
+		} else {
+			changed = append(changed, f)
+		}
+	}
+	for _, node := range slices.Sorted(maps.Keys(unread)) {
+		fmt.Fprintf(in.Stdout, "Not checked: %s at node %s. The first problem: %s\n", countOf(len(unread[node]), "copy", "copies"), plain(node), plain(unread[node][0].Problem))
+	}
+	if len(changed) == 0 {
+		return errors.New("some copies of the audit log could not be checked; no change was found in what could be read")
+	}
 	t := newTable(in.Stdout)
 	t.row("SHARD", "NODE", "RECORD", "PROBLEM")
-	verdict := "some copies of the audit log could not be checked; no change was found in what could be read"
-	for _, f := range v.Faults {
-		record := "-"
-		if !f.Unread {
-			record, verdict = "end", "the audit log is not as it was written"
-		}
+	for _, f := range changed {
+		record := "end"
 		if f.Record != 0 {
 			record = fmt.Sprint(f.Record)
 		}
 		t.row(fmt.Sprint(f.Shard), f.Node, record, f.Problem)
 	}
-	return errors.Join(t.flush(), errors.New(verdict))
+	return errors.Join(t.flush(), errors.New("the audit log is not as it was written"))
 }
 
 // verifyExport checks a file that audit export has written.

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"io"
 	"strings"
 	"testing"
 
@@ -9,14 +8,18 @@ import (
 )
 
 func TestVerificationCallsTheLogChangedOnlyIfItFoundAChange(t *testing.T) {
-	changed, unread := wire.AuditFault{Record: 5}, wire.AuditFault{Unread: true}
+	changed, unread := wire.AuditFault{Record: 5}, wire.AuditFault{Node: "n3", Unread: true}
 	for want, faults := range map[string][]wire.AuditFault{
 		"could not be checked":  {unread, unread},
 		"not as it was written": {unread, changed, unread},
 	} {
-		err := reportVerification(&input{Env: Env{Stdout: io.Discard}}, wire.AuditVerification{Faults: faults})
+		var out strings.Builder
+		err := reportVerification(&input{Env: Env{Stdout: &out}}, wire.AuditVerification{Faults: faults})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%+v: %v, want %q", faults, err, want)
+		}
+		if strings.Count(out.String(), "n3") != 1 || !strings.Contains(out.String(), "2 copies") {
+			t.Errorf("the node that is down is not named once:\n%s", &out)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package node
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -216,5 +217,8 @@ func (core *Core) ownAuditPage(ctx context.Context, group uint16, q audit.Query)
 			page, err = audit.Read(g, q)
 		}
 	})
+	if q.Verifies && errors.Is(err, storage.ErrCorrupt) {
+		return audit.Page{Damage: err.Error()}, nil
+	}
 	return page, err
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/audit"
+	"github.com/grantd/grantd/internal/node"
 	"github.com/grantd/grantd/internal/node/nodetest"
 )
 
@@ -61,5 +62,22 @@ func TestSearchOfTheAuditLogSaysWhoAnswered(t *testing.T) {
 		if err != nil || len(faults) == 0 || slices.ContainsFunc(faults, func(f audit.Fault) bool { return !errors.Is(f.Err, audit.ErrUnread) }) {
 			t.Errorf("the copies of dead nodes count as %v: %v", faults, err)
 		}
+	})
+}
+
+func TestDamagedAuditLogCountsAsChangedAtEveryNode(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.New(t, nodetest.Options{})
+		c.Start("n1", "n2", "n3")
+		c.Balance()
+		leader, _ := c.Core("n1").Member.Leader(0)
+		if err := node.DamageAuditHead(t.Context(), c.Core(leader), 0); err != nil {
+			t.Fatal(err)
+		}
+		c.Await(time.Minute, "all three copies count as changed", func() bool {
+			_, faults, err := c.Core("n1").AuditLog().Verify(t.Context())
+			return err == nil && len(faults) == 3 && !slices.ContainsFunc(faults, func(f audit.Fault) bool { return errors.Is(f.Err, audit.ErrUnread) })
+		})
 	})
 }

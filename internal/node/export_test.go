@@ -1,6 +1,7 @@
 package node
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"log/slog"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/grantd/grantd/internal/audit"
 	"github.com/grantd/grantd/internal/config"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/monitoring/health"
@@ -98,4 +100,13 @@ func Store(ctx context.Context, core *Core, a model.Account) (owned bool, err er
 func Stored(core *Core, ref model.Ref) (model.Account, error) {
 	a, _, err := core.host.Group(uint16(core.shardOf(ref))).State().Account(ref)
 	return a, err
+}
+
+// DamageAuditHead makes the head of a group's audit log invalid in all copies. The core must lead the group.
+func DamageAuditHead(ctx context.Context, core *Core, group uint16) error {
+	batch, err := storage.EncodeAudit(audit.Step{})
+	if err == nil {
+		_, err = core.host.Group(group).Propose(ctx, bytes.Replace(batch, []byte(`{"`), []byte(`["`), 1))
+	}
+	return err
 }
