@@ -31,7 +31,7 @@ func (s *System) ShardAccounts(ctx context.Context, shard int, q model.Query) (p
 		defer cancel()
 		s.pacer.Do(patience, func() {
 			if err = ctx.Err(); err == nil {
-				page, err = listing.Scan(q, s.shards[shard].searchYielding)
+				page, err = listing.Scan(q, s.shards[shard].yielding().Search)
 			}
 		})
 	}
@@ -53,13 +53,19 @@ func (s *System) Accounts(ctx context.Context, q model.Query) (model.Page, error
 	return listing.Merge(ctx, q, sources)
 }
 
-// searchYielding is the store's search for long reads, which let requests for tokens interrupt them.
-func (sh *shard) searchYielding(q model.Query, skip func(*model.Account) bool, fn func(model.Account) bool) error {
-	var y pace.Yielder
+// yieldingSearch is the store's search for long reads, which let requests for tokens interrupt them.
+type yieldingSearch struct {
+	pace.Yielder
+	store Store
+}
+
+func (sh *shard) yielding() *yieldingSearch { return &yieldingSearch{store: sh.store} }
+
+func (y *yieldingSearch) Search(q model.Query, skip func(*model.Account) bool, fn func(model.Account) bool) error {
 	if skips := skip; skips != nil {
 		skip = func(outline *model.Account) bool { y.Yield(); return skips(outline) }
 	}
-	return sh.store.Search(q, skip, func(a model.Account) bool { y.Yield(); return fn(a) })
+	return y.store.Search(q, skip, func(a model.Account) bool { y.Yield(); return fn(a) })
 }
 
 // searchBatch is how many accounts are read at once.
@@ -74,15 +80,15 @@ func (sh *shard) scan(ctx context.Context, q model.Query, rest time.Duration, wa
 	}
 	for n := searchBatch; n == searchBatch && sh.owned() && ctx.Err() == nil; {
 		var found []model.Account
-		begun := time.Now()
+		begun, y := time.Now(), sh.yielding()
 		n = 0
-		err := sh.searchYielding(q, skip, func(a model.Account) bool {
+		err := y.Search(q, skip, func(a model.Account) bool {
 			if q.After, n = a.Ref, n+1; wanted(&a) {
 				found = append(found, a)
 			}
 			return n < searchBatch
 		})
-		next := time.Now().Add(rest * time.Since(begun))
+		next := time.Now().Add(rest * (time.Since(begun) - y.Waited))
 		if err = errors.Join(err, visit(found)); err != nil {
 			return err
 		}

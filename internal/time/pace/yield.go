@@ -10,7 +10,11 @@ import (
 const slice = 150 * time.Microsecond
 
 // Yielder lets other work interrupt a loop. The zero value is ready, and is for one goroutine at a time.
-type Yielder struct{ next time.Time }
+type Yielder struct {
+	// Waited is for how long other work has run.
+	Waited time.Duration
+	next   time.Time
+}
 
 // Yield gives the processor to whatever waits for it, if the loop has had its slice. It is cheap enough to call for
 // each record. The slices grow with the waits, so a saturated node slows the loop to a third at most.
@@ -26,6 +30,8 @@ func (y *Yielder) yield(toOthers func()) {
 		if !y.next.IsZero() {
 			toOthers()
 		}
-		y.next = time.Now().Add(max(slice, time.Since(begun)/2))
+		waited := time.Since(begun)
+		y.Waited += waited
+		y.next = begun.Add(waited + max(slice, waited/2))
 	}
 }

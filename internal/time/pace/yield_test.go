@@ -19,8 +19,8 @@ func TestLoopYieldsOftenAndIsNeverStarved(t *testing.T) {
 				}
 				<-time.After(record)
 			}
-			if took := time.Since(begun); took > 3*work+others {
-				t.Errorf("beside work of %v, the loop takes %v", others, took)
+			if took := time.Since(begun); took > 3*work+others || took-y.Waited != work {
+				t.Errorf("beside work of %v, the loop takes %v and has waited %v", others, took, y.Waited)
 			}
 		})
 	}
