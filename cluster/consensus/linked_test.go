@@ -35,7 +35,7 @@ func newLinkedCluster(t *testing.T, shards int, older string, names ...string) *
 	if err != nil {
 		t.Fatal(err)
 	}
-	timing := Timing{Heartbeat: 400 * time.Millisecond, Election: 400 * time.Millisecond, Lease: 300 * time.Millisecond}
+	timing := Timing{Heartbeat: 400 * time.Millisecond, Election: 400 * time.Millisecond, Lease: 400 * time.Millisecond}
 	c := &linkedCluster{cluster: newCluster(t, timing, names...), authority: authority, older: older, ports: map[string]*link.Port{}, moments: map[int64]bool{}}
 	c.shards = shards
 	for _, name := range names {

@@ -103,8 +103,9 @@ func (c *ClusterConfig) Discard() error {
 	return errors.Join(errs...)
 }
 
-// defaultTiming replaces a dead leader within one to one and a half seconds.
-var defaultTiming = consensus.Timing{Heartbeat: 400 * time.Millisecond, Election: 400 * time.Millisecond, Lease: 300 * time.Millisecond}
+// defaultTiming replaces a dead leader within one to one and a half seconds. A leader steps down as late as
+// raft allows, because a saturated node hears its followers late. It stops answering reads earlier.
+var defaultTiming = consensus.Timing{Heartbeat: 400 * time.Millisecond, Election: 400 * time.Millisecond, Lease: 400 * time.Millisecond}
 
 const (
 	// stallLimit is for nodes in a cluster. A disk that hangs does not stop raft's heartbeats,
