@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/grantd/grantd/actors/admission"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -43,16 +44,16 @@ func (s *System) ownedShard(ctx context.Context, shard int) (*shard, error) {
 	return s.shards[shard], s.shards[shard].ensureOwned(ctx, time.Now())
 }
 
-// ownedShare returns the part of the shards that this node owns, or that of one shard if it owns none. A single
-// node counts as the owner of all, also while it starts.
-func (s *System) ownedShare() float64 {
-	owned := 0
-	for _, sh := range s.shards {
-		if sh.owned() || s.peers == nil {
-			owned++
+// shares divides providers' limits by the leaders of the shards. A single node counts as the leader of all, also
+// while it starts.
+func (s *System) shares() admission.Shares {
+	leaders := make([]string, len(s.shards))
+	for i, sh := range s.shards {
+		if leaders[i] = s.node; !sh.owned() && s.peers != nil {
+			leaders[i] = s.peers.Leader(i)
 		}
 	}
-	return float64(max(owned, 1)) / float64(len(s.shards))
+	return admission.SharesOf(s.node, leaders)
 }
 
 // mayServe returns nil if this node owns the account's shard, and the account's tenant is not being deleted.

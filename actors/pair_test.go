@@ -317,6 +317,8 @@ func (x peers) reach(ctx context.Context, node string) (*actors.System, error) {
 	return nil, errDown
 }
 
+func (x peers) Leader(int) string { return x.pair.shard.owner() }
+
 func (x peers) Fate(ctx context.Context, node string, q model.FateQuery) (model.Fate, error) {
 	system, err := x.reach(ctx, node)
 	if err != nil {

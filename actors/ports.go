@@ -138,6 +138,8 @@ type Journal interface {
 // Peers are the other nodes. Every call ends with its context. It returns an error if the
 // other node did not answer, or the node to which it passed the call on.
 type Peers interface {
+	// Leader returns the node that leads a shard; empty: none is known. It does not block.
+	Leader(shard int) string
 	// Fate asks a node what became of an attempt of its own; see [System.Fate].
 	Fate(ctx context.Context, node string, q model.FateQuery) (model.Fate, error)
 	// Offer sends an entry of this node's journal to the present owner of the account's

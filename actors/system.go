@@ -179,7 +179,7 @@ func New(c Config) (*System, error) {
 	s.peers, s.importing.of, s.fateQuerySlots = c.Peers, make(map[string][]model.Ref), make(chan struct{}, maxFateQueries)
 	s.admission = &admission.Controller{
 		Policy: &s.policy, Store: c.Integrations, Load: &s.load, Started: s.started,
-		Share: s.ownedShare, Go: s.markIntegration, Sample: s.findCustomers, Compare: s.compareWith,
+		Shares: s.shares, Go: s.markIntegration, Sample: s.findCustomers, Compare: s.compareWith,
 	}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.incidents = incident.New(c.Integrations, refusedAccounts{s}, s.log)

@@ -33,8 +33,8 @@ type Controller struct {
 	Store   Store
 	Load    *Load
 	Started time.Time // when the process began
-	// Share returns this node's part of a provider's limits, above 0 and up to 1. It does not block.
-	Share func() float64
+	// Shares returns how the nodes divide a provider's limits now. It does not block.
+	Shares func() Shares
 	// Go runs a write to the store in another goroutine, with a deadline.
 	Go func(write func(context.Context) error)
 	// Sample returns the accounts for [health.Sampled]. It may read from the disk.

@@ -52,7 +52,7 @@ func (l *lane) do(fn func(now time.Time)) {
 	}()
 	now := time.Now()
 	if in, ok := l.c.Store.Integration(l.integration); ok && in != l.in && l.work == model.WorkRefresh {
-		l.in = in
+		l.in, l.limitsAt = in, time.Time{}
 		l.step(health.Changed{Integration: in}, now)
 	}
 	l.updateLimits(now)

@@ -174,10 +174,19 @@ func (l *Load) Refuses(delay time.Duration, now time.Time) *model.Unavailable {
 
 // Room returns how many more scheduled refreshes may begin now.
 func (l *Load) Room() int {
+	return int(max(0, min(enoughRefreshes-l.waiting.Load(), l.maxScheduledWrites()-l.scheduled.Load()-l.outcomes.Load())))
+}
+
+// spareRoom is Room for a queue that has both callers and scheduled refreshes. It ends before the node counts as
+// overloaded, because the schedule would then stop, and leave that queue to the callers.
+func (l *Load) spareRoom() int {
+	return min(l.Room(), int(l.maxScheduledWrites()*3/4-l.waiting.Load()))
+}
+
+func (l *Load) maxScheduledWrites() int64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	most := max(minScheduledWrites, scheduledWritesPerProcessor*int64(runtime.GOMAXPROCS(0)), int64(l.idle/writeSpacing))
-	return int(max(0, min(enoughRefreshes-l.waiting.Load(), most-l.scheduled.Load()-l.outcomes.Load())))
+	return max(minScheduledWrites, scheduledWritesPerProcessor*int64(runtime.GOMAXPROCS(0)), int64(l.idle/writeSpacing))
 }
 
 // Admit decides on a caller's refresh after everything that the node has begun could go on. It says

@@ -252,6 +252,7 @@ func TestNodeTakesItsShareOfAProvidersLimits(t *testing.T) {
 				all = append(all, n.enter(client(fmt.Sprint(i)), requested))
 			}
 			n.share = c.share
+			n.limit(c.limits)
 			n.controller.Changed("crm")
 			wait(time.Second + time.Millisecond)
 			if placed := len(slices.DeleteFunc(all, func(r *refresh) bool { return len(r.decided) == 0 })); placed != c.placed {
@@ -259,4 +260,20 @@ func TestNodeTakesItsShareOfAProvidersLimits(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestLaneFollowsTheLeadersOfShards(t *testing.T) {
+	onNode(t, func(t *testing.T, n *node) {
+		n.share = 0.25
+		n.limit(`{"concurrency": 4}`)
+		n.enter(client("a"), requested)
+		queued := n.enter(client("b"), requested)
+		if n.share = 0.5; hasPlace(queued) {
+			t.Fatal("the node exceeds its part")
+		}
+		wait(time.Second)
+		if n.pause(); !hasPlace(queued) {
+			t.Error("the node has more shards, and still its old part")
+		}
+	})
 }

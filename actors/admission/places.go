@@ -18,6 +18,8 @@ type places struct {
 	limits     catalog.RateLimit // this node's part of the provider's
 	limiter    *rate.Limiter     // nil: no rate is known
 	refill     *time.Timer       // fires when the rate or the node may allow another call
+	limitsAt   time.Time         // when limits was computed
+	nextBatch  time.Time         // no call begins before
 	inFlight   int
 	inFlightOf map[string]int // by tenant
 }
@@ -28,15 +30,22 @@ const (
 	tenantShare = 3
 	// standingQueue is how long the first caller may have waited when others are to join it.
 	standingQueue = 100 * time.Millisecond
+	// sharesTTL is for how long a lane keeps its part of the limits before it looks at the shards' leaders again.
+	sharesTTL = 100 * time.Millisecond
+	// batchTime is for how long a rate that is used up accumulates. Calls that begin together share their
+	// writes, and take much less processor time than those that begin one by one.
+	batchTime = 100 * time.Millisecond
 )
 
 // updateLimits follows the integration's record and the node's share. A node can always send one request.
 func (l *lane) updateLimits(now time.Time) {
+	if now.Sub(l.limitsAt) < sharesTTL {
+		return
+	}
 	own := l.in.Entry.RateLimit
 	if own != (catalog.RateLimit{}) {
-		share := l.c.Share()
-		part := func(n int) int { return min(n, max(1, int(float64(n)*share))) }
-		own = catalog.RateLimit{RequestsPerSecond: own.RequestsPerSecond * share, Burst: part(max(own.Burst, 1)), Concurrency: part(own.Concurrency)}
+		s := l.c.Shares()
+		own = catalog.RateLimit{RequestsPerSecond: s.OfRate(own.RequestsPerSecond), Burst: s.OfCount(max(own.Burst, 1)), Concurrency: s.OfCount(own.Concurrency)}
 	}
 	switch {
 	case own.RequestsPerSecond <= 0:
@@ -47,7 +56,7 @@ func (l *lane) updateLimits(now time.Time) {
 		l.limiter.SetLimitAt(now, rate.Limit(own.RequestsPerSecond))
 		l.limiter.SetBurstAt(now, own.Burst)
 	}
-	l.limits = own
+	l.limits, l.limitsAt = own, now
 }
 
 func (l *lane) providerHasLimits() bool {
@@ -85,8 +94,8 @@ func (l *lane) takePlace(p *Permit, now time.Time) bool {
 	if l.free() <= 0 {
 		return false
 	}
-	if l.limiter != nil && !l.limiter.AllowN(now, 1) {
-		l.setTimer(&l.refill, time.Duration((1-l.limiter.TokensAt(now))/float64(l.limiter.Limit())*float64(time.Second))+1)
+	if wait := l.takeRate(now); wait > 0 {
+		l.setTimer(&l.refill, wait)
 		return false
 	}
 	l.inFlight++
@@ -94,6 +103,21 @@ func (l *lane) takePlace(p *Permit, now time.Time) bool {
 	p.placed = true
 	l.decide(&p.request, nil)
 	return true
+}
+
+// takeRate counts a call against the rate, or returns how long it must wait. A batch is at most half of the burst,
+// so that none of the rate is lost if the timer is late.
+func (l *lane) takeRate(now time.Time) (wait time.Duration) {
+	if l.limiter == nil {
+		return 0
+	}
+	if !now.Before(l.nextBatch) && !l.limiter.AllowN(now, 1) {
+		perSecond := l.limits.RequestsPerSecond
+		batch := max(1, min(float64(l.limits.Burst/2), perSecond*batchTime.Seconds()))
+		wait = time.Duration((batch-l.limiter.TokensAt(now))/perSecond*float64(time.Second)) + 1
+		l.nextBatch = now.Add(min(wait, batchTime))
+	}
+	return max(wait, l.nextBatch.Sub(now))
 }
 
 // end takes a permit's place or its turn away, and tells the machine why.

@@ -34,7 +34,7 @@ func (l *lane) fillPlaces(now time.Time) {
 		if p == nil || l.waitsForSchedule(p, now) {
 			q, p = &l.scheduled, l.nextScheduled(begun, now)
 		}
-		if p == nil || !l.takePlace(p, now) {
+		if p == nil || l.waitsForNode(begun) || !l.takePlace(p, now) {
 			return
 		}
 		q.remove(p)
@@ -44,11 +44,23 @@ func (l *lane) fillPlaces(now time.Time) {
 	}
 }
 
+// waitsForNode reports whether the calls that have queued for a provider's limit wait for the node, too. The limit
+// can be more than the node is able to do, and its shards would then lose their leaders. A lane with few calls is
+// not the cause of that, and could not make up for a pause.
+func (l *lane) waitsForNode(begun int) bool {
+	if !l.providerHasLimits() || l.inFlight < alwaysAdmittedRefreshes || begun < l.c.Load.spareRoom() {
+		return false
+	}
+	l.setTimer(&l.refill, FullPause)
+	return true
+}
+
 // waitsForSchedule reports whether a caller leaves the next place to a scheduled call. A job that wakes accounts or
 // forces refreshes could use up a provider's limit for hours, while the tokens of all other accounts expire. Without
-// such a limit, callers are refused before that.
+// such a limit, callers are refused before that. A caller without a token goes first if the schedule owes it one.
 func (l *lane) waitsForSchedule(caller *Permit, now time.Time) bool {
-	if a := caller.request.Account; !a.Resting && !a.CanServe(0, now) { // The schedule owes this refresh anyway.
+	a := caller.request.Account
+	if owed := !a.Resting && (a.Failures > 0 || !a.NextRefreshAt.After(now)); owed && !a.CanServe(0, now) {
 		return false
 	}
 	p := l.next(&l.scheduled, now)

@@ -1,10 +1,12 @@
 package admission_test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/actors/health"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -34,6 +36,8 @@ func TestCallersAndTheScheduleShareAProvidersLimit(t *testing.T) {
 		for name, c := range map[string]struct {
 			late, left time.Duration // of the scheduled refreshes
 			callerLeft time.Duration
+			callerDue  bool
+			failures   int
 			resting    bool // the callers' accounts
 			want       int  // of the places, for the schedule
 		}{
@@ -41,7 +45,9 @@ func TestCallersAndTheScheduleShareAProvidersLimit(t *testing.T) {
 			"a job wakes accounts":             {late: s, left: 100 * s, resting: true, want: 75},
 			"a job forces refreshes":           {late: s, left: 100 * s, callerLeft: time.Hour, want: 75},
 			"tokens have expired beside a job": {late: time.Hour, left: -s, resting: true, want: 75},
-			"callers after an outage":          {late: time.Hour, left: -s},
+			"callers after an outage":          {late: time.Hour, left: -s, callerDue: true},
+			"callers cut a back-off short":     {late: s, left: 100 * s, failures: 1},
+			"a job follows an import":          {late: s, left: 100 * s, want: 75},
 		} {
 			onNode(t, func(t *testing.T, n *node) {
 				n.limit(limits)
@@ -49,7 +55,9 @@ func TestCallersAndTheScheduleShareAProvidersLimit(t *testing.T) {
 				var callers, refreshes []*refresh
 				for range places {
 					a := overdue("b", -time.Hour, c.callerLeft)
-					a.Resting = c.resting
+					if a.Resting, a.Failures = c.resting, c.failures; c.callerDue {
+						a.NextRefreshAt = time.Now().Add(-c.late)
+					}
 					callers, refreshes = append(callers, n.enter(a, requested)), append(refreshes, n.enter(overdue("a", c.late, c.left), scheduled))
 				}
 				first.end(succeeded)
@@ -106,6 +114,60 @@ func TestQueueOfAStalledProviderIsPacedOnlyWhereThatDoesNoHarm(t *testing.T) {
 			}
 			if took := time.Since(begun); (took - c.want).Abs() > 100*ms {
 				t.Errorf("%s: the queue is empty after %v, want %v", name, took, c.want)
+			}
+		})
+	}
+}
+
+// queueUp enters refreshes of different tenants.
+func (n *node) queueUp(count int, u health.Urgency) (all []*refresh) {
+	for i := range count {
+		all = append(all, n.enter(client(fmt.Sprint(i)), u))
+	}
+	return all
+}
+
+func countPlaced(all []*refresh) int {
+	return len(all) - len(slices.DeleteFunc(slices.Clone(all), hasPlace))
+}
+
+func TestLimitAboveWhatTheNodeCanDoDoesNotOverloadIt(t *testing.T) {
+	for _, u := range []health.Urgency{scheduled, requested} {
+		onNode(t, func(t *testing.T, n *node) {
+			n.limit(`{"requests_per_second": 500, "burst": 10}`)
+			var claims []func()
+			for load := n.controller.Load; load.Room() > 0; {
+				claims = append(claims, load.Commit(!u.Urgent))
+			}
+			all := n.queueUp(200, u)
+			if wait(time.Second); countPlaced(all) != 32 {
+				t.Errorf("%+v: %d refreshes begin on a full node, want 32", u, countPlaced(all))
+			}
+			for _, end := range claims {
+				end()
+			}
+			if wait(400 * time.Millisecond); countPlaced(all) != len(all) {
+				t.Errorf("%+v: only %d refreshes wait for a slow provider, although the node is idle", u, countPlaced(all))
+			}
+		})
+	}
+}
+
+func TestQueuedCallsBeginInBatchesAtTheFullRate(t *testing.T) {
+	for _, c := range []struct{ perSecond, burst, batches int }{{200, 50, 10}, {200, 10, 40}, {200, 1, 200}, {4, 50, 4}} {
+		onNode(t, func(t *testing.T, n *node) {
+			n.limit(fmt.Sprintf(`{"requests_per_second": %d, "burst": %d}`, c.perSecond, c.burst))
+			all := n.queueUp(300, requested)
+			finish(all)
+			calls, batches := 0, 0
+			for range 1001 {
+				wait(time.Millisecond)
+				n.pause() // Any event gives out the free places.
+				begun := finish(all)
+				calls, batches = calls+begun, batches+min(begun, 1)
+			}
+			if calls != c.perSecond || batches != c.batches {
+				t.Errorf("%+v: %d calls in %d batches", c, calls, batches)
 			}
 		})
 	}

@@ -80,10 +80,18 @@ func (n *node) restart() {
 	}
 	n.controller = &admission.Controller{
 		Policy: new(policy.Policy{}.WithDefaults()), Store: n, Load: new(admission.Load), Started: time.Now(), Compare: func(model.Ref) {},
-		Share:  func() float64 { return n.share },
+		Shares: n.shares,
 		Go:     func(write func(context.Context) error) { go func() { _ = write(n.t.Context()) }() },
 		Sample: func(*registry.Integration) []model.Ref { return []model.Ref{{Tenant: "warm"}} },
 	}
+}
+
+func (n *node) shares() admission.Shares {
+	leaders := make([]string, 120)
+	for shard := range int(n.share * float64(len(leaders))) {
+		leaders[shard] = "self"
+	}
+	return admission.SharesOf("self", leaders)
 }
 
 func (n *node) crm() *registry.Integration {

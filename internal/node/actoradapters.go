@@ -28,6 +28,12 @@ type actorPeers struct {
 	core *Core
 }
 
+// Leader implements actors.Peers.
+func (p actorPeers) Leader(shard int) string {
+	node, _ := p.core.Member.Leader(uint16(shard))
+	return node
+}
+
 // Fate implements actors.Peers.
 func (p actorPeers) Fate(ctx context.Context, node string, q model.FateQuery) (model.Fate, error) {
 	return p.core.Member.Peers().Fate(ctx, node, q)
