@@ -212,7 +212,7 @@ TMPDIR.`,
 			fs.IntVar(&c.Wake, "wake", 0, "`number` of resting accounts whose tokens a job asks for afterwards")
 			fs.IntVar(&c.RateLimit, "rate-limit", 0, "`number` of token requests a second that the provider accepts; without it, there is no limit")
 			fs.IntVar(&c.TokenBytes, "token-bytes", 0, "pad access tokens and refresh tokens to this `length`")
-			registerDuration(fs, &c.Lifetime, "lifetime", time.Hour, "`time` for which access tokens are valid")
+			registerDuration(fs, &c.Lifetime, "lifetime", time.Hour, "`time` for which access tokens are valid, at least 10m")
 			registerDuration(fs, &c.Watch, "watch", 2*time.Minute, "`time` for which the nodes are measured")
 			fs.StringVar(&file, "json", "", "write the figures to a `file`")
 		},
