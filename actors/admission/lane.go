@@ -137,7 +137,7 @@ func (l *lane) asError(why *model.Unavailable) error {
 
 func (l *lane) close(why *model.Unavailable) {
 	l.do(func(time.Time) {
-		l.closed, l.urgent, l.scheduled = why, queue{}, queue{}
+		l.closed, l.queues = why, queues{}
 		for r := range l.waiting {
 			l.decide(r, why)
 		}

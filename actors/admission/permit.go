@@ -96,7 +96,7 @@ func (p *Permit) Hurry(lacksToken bool) {
 		}
 		if p.request.Urgent = true; l.scheduled.remove(p) {
 			p.since = now
-			l.urgent.push(p)
+			l.queueForCaller(p, now)
 		}
 		l.step(health.Woken{}, now)
 	})

@@ -78,14 +78,14 @@ func (l *lane) isWithinShare(tenant string, now time.Time) bool {
 func (l *lane) enqueue(p *Permit, now time.Time) {
 	stands := func(first *Permit) bool { return first != nil && now.Sub(first.since) > standingQueue }
 	switch p.since = now; {
-	case l.urgent.length+l.scheduled.length == 0 && l.isWithinShare(p.tenant(), now) && l.takePlace(p, now):
+	case l.owed.length+l.urgent.length+l.scheduled.length == 0 && l.isWithinShare(p.tenant(), now) && l.takePlace(p, now):
 	case !p.request.Urgent:
 		l.scheduled.push(p)
 	case !l.providerHasLimits() && (stands(l.urgent.first(p.tenant())) || stands(l.next(&l.urgent, now))):
 		l.decide(&p.request, model.CauseOverloaded.Refusal(model.ScopeIntegration, time.Second,
 			"as many token requests of this integration or tenant are under way as refresh.concurrency allows, and others wait"))
 	default:
-		l.urgent.push(p)
+		l.queueForCaller(p, now)
 	}
 }
 
@@ -127,7 +127,7 @@ func (l *lane) end(p *Permit, why health.Event, now time.Time) {
 		if l.inFlightOf[p.tenant()]--; l.inFlightOf[p.tenant()] == 0 {
 			delete(l.inFlightOf, p.tenant())
 		}
-	} else if !l.urgent.remove(p) {
+	} else if !l.owed.remove(p) && !l.urgent.remove(p) {
 		l.scheduled.remove(p)
 	}
 	delete(l.waiting, &p.request)

@@ -13,9 +13,9 @@ import (
 // lane's lock held.
 
 type queues struct {
-	// urgent calls have a caller that waits.
-	urgent, scheduled queue
-	// sinceCaller is how many scheduled calls have left their queue since an urgent one did.
+	// owed and urgent calls have a caller that waits; see queueForCaller.
+	owed, urgent, scheduled queue
+	// sinceCaller is how many other calls have left their queue since an urgent one did.
 	sinceCaller int
 	catchUp     schedule.CatchUp
 }
@@ -30,8 +30,11 @@ const (
 // fillPlaces gives out the free places.
 func (l *lane) fillPlaces(now time.Time) {
 	for begun := 0; l.free() > 0; begun++ {
-		q, p := &l.urgent, l.next(&l.urgent, now)
-		if p == nil || l.waitsForSchedule(p, now) {
+		q, p := &l.owed, l.next(&l.owed, now)
+		if p == nil && !l.isSchedulesTurn(now) {
+			q, p = &l.urgent, l.next(&l.urgent, now)
+		}
+		if p == nil {
 			q, p = &l.scheduled, l.nextScheduled(begun, now)
 		}
 		if p == nil || l.waitsForNode(begun) || !l.takePlace(p, now) {
@@ -55,14 +58,22 @@ func (l *lane) waitsForNode(begun int) bool {
 	return true
 }
 
-// waitsForSchedule reports whether a caller leaves the next place to a scheduled call. A job that wakes accounts or
-// forces refreshes could use up a provider's limit for hours, while the tokens of all other accounts expire. Without
-// such a limit, callers are refused before that. A caller without a token goes first if the schedule owes it one.
-func (l *lane) waitsForSchedule(caller *Permit, now time.Time) bool {
-	a := caller.request.Account
-	if owed := !a.Resting && (a.Failures > 0 || !a.NextRefreshAt.After(now)); owed && !a.CanServe(0, now) {
-		return false
+// queueForCaller queues a call for which a caller waits. The call is owed if the schedule should have refreshed the
+// account by now, and then goes before the jobs that queue for a provider's limit.
+func (l *lane) queueForCaller(p *Permit, now time.Time) {
+	a := p.request.Account
+	keptFresh := !a.Resting && a.ExpiresAt.After(a.CreatedAt) // It was not imported with an expired token.
+	if l.providerHasLimits() && keptFresh && (a.Failures > 0 || !a.NextRefreshAt.After(now)) {
+		l.owed.push(p)
+	} else {
+		l.urgent.push(p)
 	}
+}
+
+// isSchedulesTurn reports whether urgent calls leave the next place to a scheduled one. A job that wakes accounts or
+// forces refreshes could use up a provider's limit for hours, while the tokens of all other accounts expire. Without
+// such a limit, callers are refused before that.
+func (l *lane) isSchedulesTurn(now time.Time) bool {
 	p := l.next(&l.scheduled, now)
 	return p != nil && l.providerHasLimits() && p.isOverdue(now) && l.sinceCaller < overduePerCaller
 }

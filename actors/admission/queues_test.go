@@ -102,7 +102,7 @@ func TestQueueOfAStalledProviderIsPacedOnlyWhereThatDoesNoHarm(t *testing.T) {
 			stalled.end(succeeded)
 			for _, r := range queued {
 				<-r.decided
-				caller := n.enter(client("b"), requested)
+				caller := n.enter(overdue("b", time.Minute, time.Second), requested)
 				if r.end(succeeded); finish([]*refresh{caller}) == 0 {
 					t.Fatalf("%s: a caller waits for the backlog", name)
 				}
@@ -170,5 +170,33 @@ func TestQueuedCallsBeginInBatchesAtTheFullRate(t *testing.T) {
 				t.Errorf("%+v: %d calls in %d batches", c, calls, batches)
 			}
 		})
+	}
+}
+
+func TestCallerWhoseTokenExpiredInUseGoesBeforeAJob(t *testing.T) {
+	for job, change := range map[string]func(*model.Account){
+		"wakes accounts":         func(a *model.Account) { a.Resting = true },
+		"forces refreshes":       func(a *model.Account) { *a = *overdue("a", -time.Hour, 2*time.Hour) },
+		"imports expired tokens": func(a *model.Account) { a.CreatedAt = time.Now() },
+		"imports refresh tokens": func(a *model.Account) { a.AccessToken, a.ExpiresAt = nil, time.Time{} },
+	} {
+		for _, u := range []health.Urgency{requested, scheduled} {
+			onNode(t, func(t *testing.T, n *node) {
+				n.limit(`{"concurrency": 1}`)
+				first := n.enter(client("a"), requested)
+				other := overdue("a", time.Minute, -time.Second)
+				change(other)
+				ofJob := n.enter(other, requested)
+				n.enter(overdue("a", time.Minute, -time.Second), requested).Release()
+				caller := n.enter(overdue("a", time.Minute, -time.Second), u)
+				caller.Hurry(true)
+				if first.end(succeeded); !hasPlace(caller) {
+					t.Fatalf("%+v: the caller waits for a job that %s", u, job)
+				}
+				if caller.end(succeeded); !hasPlace(ofJob) {
+					t.Errorf("%+v: a job that %s does not go on", u, job)
+				}
+			})
+		}
 	}
 }
