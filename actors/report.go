@@ -165,7 +165,9 @@ func (a *account) handleRefusalReport() error {
 	if err := a.checkPaused(); err != nil {
 		return unconfirmed(schedule.ConfirmationGap, "grantd cannot ask the provider now whether "+protocol.CredentialName(a.rec)+" works: "+err.Error())
 	}
-	if left := a.rec.RefusedSince.Add(schedule.ConfirmationGap).Sub(now); left > 0 && left <= schedule.ConfirmationGap {
+	// After a refusal that no caller has reported, the next check is minutes away, and a report must hasten it.
+	checksSoon := a.rec.NextRefreshAt.Sub(now) <= schedule.ConfirmationGap
+	if left := a.rec.RefusedSince.Add(schedule.ConfirmationGap).Sub(now); checksSoon && left > 0 && left <= schedule.ConfirmationGap {
 		return unconfirmed(left, "the provider has refused "+protocol.CredentialName(a.rec)+" in a check; if it does so again after Retry-After, the account has to be authorised again")
 	}
 	scheduled := !a.rec.NextRefreshAt.IsZero() && !a.rec.NextRefreshAt.After(now) && !a.rec.RefusedSince.IsZero() // the second check is due

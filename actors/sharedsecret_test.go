@@ -310,6 +310,32 @@ func TestDeadKeysEndAfterAMinute(t *testing.T) {
 	}
 }
 
+func TestReportHastensTheCheckThatConfirmsARefusal(t *testing.T) {
+	for _, after := range []time.Duration{time.Second, 30 * time.Second, 59 * time.Second} {
+		for _, want := range []model.State{model.StateNeedsReauth, model.StateActive} {
+			t.Run(fmt.Sprint(after, " ", want), func(t *testing.T) {
+				bubble(t, func(t *testing.T, r *rig) {
+					p, refs := r.connectShared(plainKeys("https://api.example.com/me"), 1)
+					p.refuse("t0")
+					time.Sleep(time.Until(r.get(refs[0]).NextRefreshAt) + after)
+					for range 5 {
+						_ = r.report(refs[0]) // Only its effect matters.
+						time.Sleep(100 * time.Millisecond)
+					}
+					if n := p.refusals("t0"); n > 2 {
+						t.Errorf("the key was refused %d times within a minute", n)
+					}
+					if want == model.StateActive {
+						p.refuse()
+					}
+					time.Sleep(time.Minute)
+					r.wantState(want, refs...)
+				})
+			})
+		}
+	}
+}
+
 func TestOnlyAnEditOfTheLoginSendsARefusedPasswordAgain(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		way := sharedWays()["password"]
