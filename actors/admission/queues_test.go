@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/grantd/grantd/actors/health"
@@ -162,6 +163,7 @@ func TestQueuedCallsBeginInBatchesAtTheFullRate(t *testing.T) {
 			calls, batches := 0, 0
 			for range 1001 {
 				wait(time.Millisecond)
+				synctest.Wait()
 				n.pause() // Any event gives out the free places.
 				begun := finish(all)
 				calls, batches = calls+begun, batches+min(begun, 1)
