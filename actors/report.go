@@ -165,9 +165,13 @@ func (a *account) handleRefusalReport() error {
 	if err := a.checkPaused(); err != nil {
 		return unconfirmed(schedule.ConfirmationGap, "grantd cannot ask the provider now whether "+protocol.CredentialName(a.rec)+" works: "+err.Error())
 	}
-	// After a refusal that no caller has reported, the next check is minutes away, and a report must hasten it.
-	checksSoon := a.rec.NextRefreshAt.Sub(now) <= schedule.ConfirmationGap
-	if left := a.rec.RefusedSince.Add(schedule.ConfirmationGap).Sub(now); checksSoon && left > 0 && left <= schedule.ConfirmationGap {
+	confirmAt := a.rec.RefusedSince.Add(schedule.ConfirmationGap)
+	if left := confirmAt.Sub(now); left > 0 && left <= schedule.ConfirmationGap {
+		if a.rec.NextRefreshAt.Sub(now) > schedule.ConfirmationGap { // No caller had reported the refusal.
+			if err := a.apply(func(d *protocol.Draft) { d.PlanAt(&d.After, confirmAt) }); err != nil {
+				return err
+			}
+		}
 		return unconfirmed(left, "the provider has refused "+protocol.CredentialName(a.rec)+" in a check; if it does so again after Retry-After, the account has to be authorised again")
 	}
 	scheduled := !a.rec.NextRefreshAt.IsZero() && !a.rec.NextRefreshAt.After(now) && !a.rec.RefusedSince.IsZero() // the second check is due

@@ -225,7 +225,7 @@ func TestDeadKeyIsFoundRightAfterTheOperatorsSecretWasMended(t *testing.T) {
 		p.refuse("t1")
 		r.editSecret()
 		r.reportFor(10*time.Second, refs[1])
-		time.Sleep(time.Minute)
+		time.Sleep(2 * time.Minute) // It takes a further check if the daily one has just been refused.
 		r.wantState(model.StateNeedsReauth, refs[1])
 		r.wantState(model.StateActive, refs[0], refs[2])
 	})
@@ -322,7 +322,7 @@ func TestReportHastensTheCheckThatConfirmsARefusal(t *testing.T) {
 						_ = r.report(refs[0]) // Only its effect matters.
 						time.Sleep(100 * time.Millisecond)
 					}
-					if n := p.refusals("t0"); n > 2 {
+					if n := p.refusals("t0"); n != 1 {
 						t.Errorf("the key was refused %d times within a minute", n)
 					}
 					if want == model.StateActive {

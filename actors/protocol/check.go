@@ -32,7 +32,8 @@ func (d *Draft) SettleCheck(c Check) {
 	if !rec.Kind.Refreshes() && c.Asked.After(rec.LastCheck.At) {
 		a.LastCheck = model.Check{At: c.Asked.UTC(), Result: result}
 	}
-	if c.Reported {
+	// Only a report or an operator has a refused credential checked again so soon.
+	if hastened := d.Now.Sub(rec.RefusedSince) < 2*schedule.ConfirmationGap; c.Reported || hastened {
 		confirm = schedule.Soonest
 	}
 	// An operator can mend a secret at any time, but a provider that refuses all keys for so long has withdrawn them.

@@ -54,6 +54,19 @@ func TestOnlyAConfirmedRefusalEndsAKey(t *testing.T) {
 	}
 }
 
+func TestHastenedCheckThatProvesNothingIsRepeatedSoonOnlyOnce(t *testing.T) {
+	c := givenKeys()
+	rec := model.Account{Kind: model.KindAPIKey, State: model.StateActive, RefusedSince: t0.Add(-time.Minute)}
+	for i, soon := range []bool{true, false, false} {
+		d := NewDraft(&rec, c.Planner, "n1")
+		d.SettleCheck(Check{Asked: c.Now, Unproven: true, Failure: &model.Failure{Class: model.Unrecognised, Code: model.CodeValuesRefused}})
+		if wait := d.After.NextRefreshAt.Sub(c.Now); d.After.State != model.StateActive || wait < time.Minute || (wait == time.Minute) != soon {
+			t.Errorf("after check %d the account is %s, and the next one comes in %v", i+1, d.After.State, wait)
+		}
+		rec, c.Now = d.After, d.After.NextRefreshAt
+	}
+}
+
 func TestTheEndOfACredentialIsAnnouncedOnce(t *testing.T) {
 	const endless, authorised = 0, true
 	for name, tc := range map[string]struct {
