@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
@@ -75,6 +76,7 @@ func TestAGrantThatCameBackUnderAnotherNameIsSpared(t *testing.T) {
 			if _, err := r.system.Disconnect(t.Context(), ref, model.RevokeAuto); err != nil {
 				t.Fatal(err)
 			}
+			synctest.Wait() // The first try to revoke the grant fails.
 			in := model.Import{Ref: ref, Integration: integration, Credential: model.OAuthGrant{AccessToken: model.NewSecret("a")}, ExpiresAt: time.Now().Add(9 * time.Hour)}
 			if a, _, err := r.system.Import(t.Context(), in); err != nil || a.Integration != integration {
 				t.Fatalf("%s, %v", a.Integration, err)
