@@ -22,41 +22,44 @@ const (
 )
 
 // findCustomers returns accounts of several tenants that use the integration.
-func (s *System) findCustomers(in *registry.Integration) (some []model.Ref) {
+func (s *System) findCustomers(in *registry.Integration) health.Sampled {
+	some := health.Sampled{RefusedKeys: make(map[string]time.Time)}
 	entries, horizon := 0, time.Now().Add(customerLookahead)
 	if in.Entry.ConnectBy.EntersValues() || in.Entry.RestAfter > 0 || s.policy.RestAfter > 0 { // These accounts may be due only once a day.
 		horizon = horizon.Add(s.policy.VerifyEvery)
 	}
 	for _, sh := range s.shards {
 		var after model.Due
-		for sh.owned() && entries < customerEntries && len(some) < health.MaxSamples {
+		for sh.owned() && entries < customerEntries && len(some.Working) < health.MaxSamples {
 			page, err := sh.store.Due(horizon, after, searchBatch)
 			if err != nil || len(page) == 0 {
 				break
 			}
 			entries += len(page)
 			after = page[len(page)-1]
-			some = sh.addCustomers(some, in, page)
+			sh.addCustomers(&some, in, page)
 		}
 	}
 	return some
 }
 
 // addCustomers adds accounts of the entries, one for each tenant.
-func (sh *shard) addCustomers(some []model.Ref, in *registry.Integration, entries []model.Due) []model.Ref {
+func (sh *shard) addCustomers(some *health.Sampled, in *registry.Integration, entries []model.Due) {
 	for _, e := range entries {
-		known := slices.ContainsFunc(some, func(ref model.Ref) bool { return ref.Tenant == e.Ref.Tenant })
+		known := slices.ContainsFunc(some.Working, func(ref model.Ref) bool { return ref.Tenant == e.Ref.Tenant })
 		if e.Integration != in.ID || e.Revocation != "" || known {
 			continue
 		}
-		if rec, _, err := sh.store.Load(e.Ref); err != nil || !canTestClient(&rec, in) {
-			continue
-		}
-		if some = append(some, e.Ref); len(some) == health.MaxSamples {
-			break
+		switch rec, _, err := sh.store.Load(e.Ref); {
+		case err != nil:
+		case canTestClient(&rec, in):
+			if some.Working = append(some.Working, e.Ref); len(some.Working) == health.MaxSamples {
+				return
+			}
+		case rec.LastCheck.Result == model.CheckRefused && len(some.RefusedKeys) < health.MaxSamples:
+			some.RefusedKeys[rec.Tenant] = rec.LastCheck.At
 		}
 	}
-	return some
 }
 
 // canTestClient reports whether a refresh or a check of the account shows whether the provider accepts the

@@ -271,6 +271,36 @@ func TestAPIThatRefusesEverybodyForAWhileEndsNoKey(t *testing.T) {
 	}
 }
 
+func TestRestartWhileKeysAreRefusedEndsOnlyDeadOnes(t *testing.T) {
+	for name, c := range map[string]struct {
+		tenants, refused, callers int
+		want                      model.State
+	}{
+		"all are refused and call":   {5, 5, 5, model.StateActive},
+		"all are refused, one calls": {5, 5, 1, model.StateActive},
+		"one among working keys":     {5, 1, 1, model.StateNeedsReauth},
+		"the only account":           {1, 1, 1, model.StateNeedsReauth},
+	} {
+		for _, after := range []time.Duration{10 * time.Second, 50 * time.Second, 90 * time.Second, 150 * time.Second} {
+			t.Run(fmt.Sprint(name, " ", after), func(t *testing.T) {
+				bubble(t, func(t *testing.T, r *rig) {
+					p, refs := r.connectShared(plainKeys("https://api.example.com/me"), c.tenants)
+					p.refuse(tenantsOf(refs[:c.refused])...)
+					r.reportFor(after, refs[:c.callers]...)
+					r.stop()
+					r.start()
+					r.reportFor(3*time.Minute, refs[:c.callers]...)
+					r.wantState(c.want, refs[:c.refused]...)
+					r.wantState(model.StateActive, refs[c.refused:]...)
+					if n := p.refusals("t0"); n > 4+int(after.Minutes()) {
+						t.Errorf("the key was refused %d times, which is more than once a minute", n)
+					}
+				})
+			})
+		}
+	}
+}
+
 func TestCustomersAreToldAfterADayIfAllKeysAreWithdrawn(t *testing.T) {
 	long(t)
 	bubble(t, func(t *testing.T, r *rig) {

@@ -37,8 +37,8 @@ type Controller struct {
 	Shares func() Shares
 	// Go runs a write to the store in another goroutine, with a deadline.
 	Go func(write func(context.Context) error)
-	// Sample returns the accounts for [health.Sampled]. It may read from the disk.
-	Sample func(*registry.Integration) []model.Ref
+	// Sample looks at a few customers of an integration. It may read from the disk.
+	Sample func(*registry.Integration) health.Sampled
 	// Compare carries out [health.Compare]. It does not block.
 	Compare func(model.Ref)
 

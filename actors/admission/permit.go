@@ -127,7 +127,7 @@ func (p *Permit) sample(f *model.Failure) {
 	defer p.lane.sampling.Unlock()
 	needed := false
 	if p.do(func(l *lane, now time.Time) { needed = l.health.NeedsSamples(f, now) }); needed {
-		p.lane.tell(health.Sampled(p.lane.c.Sample(p.request.Integration)))
+		p.lane.tell(p.lane.c.Sample(p.request.Integration))
 	}
 }
 

@@ -82,7 +82,9 @@ func (n *node) restart() {
 		Policy: new(policy.Policy{}.WithDefaults()), Store: n, Load: new(admission.Load), Started: time.Now(), Compare: func(model.Ref) {},
 		Shares: n.shares,
 		Go:     func(write func(context.Context) error) { go func() { _ = write(n.t.Context()) }() },
-		Sample: func(*registry.Integration) []model.Ref { return []model.Ref{{Tenant: "warm"}} },
+		Sample: func(*registry.Integration) health.Sampled {
+			return health.Sampled{Working: []model.Ref{{Tenant: "warm"}}}
+		},
 	}
 }
 

@@ -112,10 +112,10 @@ func (m *Machine) blame(r *Request, f *model.Failure, now time.Time) Verdict {
 	switch {
 	case kind == ofClient:
 		v = m.blameClient(r, f, everybody, now)
-	case kind == ofKey && now.Sub(m.refused.lastOutside(a.Tenant)) < reportTTL:
+	case kind == ofKey && m.refusesOtherKeys(a.Tenant, now):
 		v = Verdict{Failure: reclassify(f, model.Unrecognised, ""), Unproven: true, refusesKeys: true}
-	case kind == ofKey: // An old refusal may have been excused by others that a new leader has not seen yet.
-		v.Unproven = first && now.Sub(a.RefusedSince) > 2*time.Minute
+	case kind == ofKey: // A new leader has compared the key with no other yet, and others may have excused an old refusal.
+		v.Unproven = first && (len(m.samples) > 0 || now.Sub(a.RefusedSince) > 2*time.Minute)
 	case kind == ofSecret && alone && m.isLastTry(r):
 	case kind == ofSecret && (alone || !isWitness(a)):
 		v.Failure = reclassify(f, model.Unrecognised, "")

@@ -54,6 +54,8 @@ type evidence struct {
 	// samples are accounts of different tenants that work, as far as is known.
 	samples   []model.Ref
 	sampledAt time.Time
+	// refusedKeys comes with the samples, and has the refusals from before a restart or a change of leader.
+	refusedKeys map[string]time.Time
 	suspicion
 	// markedAt is when this node last marked markedVersion of the integration for unexplained refusals, and
 	// falseMarkAt when a success last followed such a mark at once.
@@ -110,6 +112,16 @@ func (e *evidence) otherSuccess(a *model.Account) sighting {
 // othersWorkedSince reports whether another account has succeeded since a stored time, which may be zero.
 func (e *evidence) othersWorkedSince(a *model.Account, since, now time.Time) bool {
 	return !since.IsZero() && now.Sub(e.otherSuccess(a).at) < now.Sub(since)
+}
+
+// refusesOtherKeys reports whether another tenant's key was refused recently, and no key has worked since.
+func (e *evidence) refusesOtherKeys(tenant string, now time.Time) bool {
+	for other, at := range e.refusedKeys {
+		if other != tenant && now.Sub(at) < min(reportTTL, now.Sub(e.successes.last().at)) {
+			return true
+		}
+	}
+	return now.Sub(e.refused.lastOutside(tenant)) < reportTTL
 }
 
 func (e *evidence) hasSampleOutside(tenant string) bool {

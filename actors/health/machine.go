@@ -91,8 +91,11 @@ type (
 	}
 	// Changed brings the integration's newest record.
 	Changed struct{ *registry.Integration }
-	// Sampled names working accounts of different tenants; see [Machine.NeedsSamples].
-	Sampled []model.Ref
+	// Sampled is what the store says about a few tenants; see [Machine.NeedsSamples].
+	Sampled struct {
+		Working     []model.Ref          // one account of each tenant
+		RefusedKeys map[string]time.Time // by tenant, when a check last found a key refused
+	}
 	// HoldWritten ends a WriteHold. Changed reports whether the write has changed the hold.
 	HoldWritten struct {
 		WriteHold
@@ -159,7 +162,7 @@ func (m *Machine) Step(event Event, now time.Time, draw float64) []Effect {
 	case Changed:
 		m.change(e.Integration, now)
 	case Sampled:
-		m.samples, m.sampledAt = e, now
+		m.samples, m.refusedKeys, m.sampledAt = e.Working, e.RefusedKeys, now
 	case HoldWritten:
 		m.gate.written(e, now)
 	case Unserved:

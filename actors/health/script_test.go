@@ -118,11 +118,11 @@ func (s *story) play(t *testing.T, verb string, args []string) {
 		s.now = s.now.Add(d)
 		s.step(Woken{})
 	case "samples":
-		var refs Sampled
+		var refs []model.Ref
 		for _, name := range args {
 			refs = append(refs, refOf(name))
 		}
-		s.step(refs)
+		s.step(Sampled{Working: refs})
 	case "edit":
 		s.write(func(in *registry.Integration) { in.Version, in.Broken = in.Version+1, false })
 	case "schedule":
