@@ -1,6 +1,8 @@
 package actors
 
 import (
+	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -8,6 +10,7 @@ import (
 	"github.com/grantd/grantd/actors/schedule"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry"
+	"github.com/grantd/grantd/internal/time/retry"
 )
 
 // Package health finds out whom a refusal concerns by trying accounts of other customers. This file finds and tries them.
@@ -28,9 +31,9 @@ func (s *System) findCustomers(in *registry.Integration) health.Sampled {
 	if in.Entry.ConnectBy.EntersValues() || in.Entry.RestAfter > 0 || s.policy.RestAfter > 0 { // These accounts may be due only once a day.
 		horizon = horizon.Add(s.policy.VerifyEvery)
 	}
-	for _, sh := range s.shards {
+	for _, sh := range s.shardsToSample(in) {
 		var after model.Due
-		for sh.owned() && entries < customerEntries && len(some.Working) < health.MaxSamples {
+		for entries < customerEntries && len(some.Working) < health.MaxSamples {
 			page, err := sh.store.Due(horizon, after, searchBatch)
 			if err != nil || len(page) == 0 {
 				break
@@ -41,6 +44,20 @@ func (s *System) findCustomers(in *registry.Integration) health.Sampled {
 		}
 	}
 	return some
+}
+
+// shardsToSample returns the shards that this node leads, and then the others if customers' keys are compared.
+// No mark tells all nodes that an API refuses all keys, so a node that leads only one key needs theirs.
+func (s *System) shardsToSample(in *registry.Integration) []*shard {
+	var led, others []*shard
+	for _, sh := range s.shards {
+		if sh.owned() {
+			led = append(led, sh)
+		} else if s.peers != nil && schedule.ChecksKeys(in) && !in.Entry.SendsOperatorValue() {
+			others = append(others, sh)
+		}
+	}
+	return append(led, others...)
 }
 
 // addCustomers adds accounts of the entries, one for each tenant.
@@ -76,7 +93,27 @@ func canTestClient(rec *model.Account, in *registry.Integration) bool {
 
 // compareWith refreshes or checks an account early, to compare it with one that was refused.
 func (s *System) compareWith(ref model.Ref) {
-	s.after(compareAfter, func() { s.of(ref).signal(ref, (*account).compare, nil) })
+	if s.peers == nil || s.of(ref).owned() {
+		s.after(compareAfter, func() { s.of(ref).signal(ref, (*account).compare, nil) })
+	} else {
+		s.call(func() { s.compareElsewhere(ref) })
+	}
+}
+
+// compareElsewhere has another node check a key. If that fails, the next refusal causes another comparison.
+func (s *System) compareElsewhere(ref model.Ref) {
+	ctx, cancel := context.WithTimeout(s.ctx, s.policy.CallTimeout)
+	defer cancel()
+	for retry.Sleep(ctx, compareAfter) {
+		rec, err := s.peers.CheckCredential(ctx, ref)
+		if why, ok := errors.AsType[*model.Unavailable](err); ok && why.Cause == model.CauseInFlight {
+			continue // A third node has chosen the same key, and its check serves both.
+		}
+		if err == nil {
+			s.admission.CheckedElsewhere(&rec)
+		}
+		return
+	}
 }
 
 // compare ignores a refusal, after which nothing is found out for now.

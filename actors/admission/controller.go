@@ -66,6 +66,11 @@ func (c *Controller) lane(integration string, work model.Work) *lane {
 	return l.(*lane)
 }
 
+// CheckedElsewhere takes an account whose key another node has checked for a comparison.
+func (c *Controller) CheckedElsewhere(a *model.Account) {
+	c.lane(a.Integration, model.WorkCheck).tell(health.CheckedElsewhere{Account: a})
+}
+
 // Inspect calls fn with the health of an integration's token requests. fn must not block or keep the machine.
 func (c *Controller) Inspect(integration string, fn func(m *health.Machine, now time.Time)) {
 	l := c.lane(integration, model.WorkRefresh)

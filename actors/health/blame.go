@@ -2,7 +2,6 @@ package health
 
 import (
 	"maps"
-	"slices"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
@@ -102,7 +101,7 @@ func (m *Machine) blame(r *Request, f *model.Failure, now time.Time) Verdict {
 	}
 	first, everybody := m.refused.tenants() == 0, false
 	if isWitness(a) {
-		m.samples = slices.DeleteFunc(m.samples, func(ref model.Ref) bool { return ref.Tenant == a.Tenant })
+		m.dropSample(a.Tenant)
 	}
 	if isWitness(a) && !alone {
 		m.refused.add(r, now)
@@ -114,8 +113,10 @@ func (m *Machine) blame(r *Request, f *model.Failure, now time.Time) Verdict {
 		v = m.blameClient(r, f, everybody, now)
 	case kind == ofKey && m.refusesOtherKeys(a.Tenant, now):
 		v = Verdict{Failure: reclassify(f, model.Unrecognised, ""), Unproven: true, refusesKeys: true}
-	case kind == ofKey: // A new leader has compared the key with no other yet, and others may have excused an old refusal.
-		v.Unproven = first && (len(m.samples) > 0 || now.Sub(a.RefusedSince) > 2*time.Minute)
+	case kind == ofKey && now.Sub(a.RefusedSince) < 2*time.Minute: // A comparison that has brought nothing is repeated.
+		v.Unproven = len(m.samples) > 0
+	case kind == ofKey: // An old refusal may have been excused by others that a new leader has not seen yet.
+		v.Unproven = first
 	case kind == ofSecret && alone && m.isLastTry(r):
 	case kind == ofSecret && (alone || !isWitness(a)):
 		v.Failure = reclassify(f, model.Unrecognised, "")

@@ -54,7 +54,7 @@ type evidence struct {
 	// samples are accounts of different tenants that work, as far as is known.
 	samples   []model.Ref
 	sampledAt time.Time
-	// refusedKeys comes with the samples, and has the refusals from before a restart or a change of leader.
+	// refusedKeys comes with the samples, and has the refusals from other nodes and from before a restart.
 	refusedKeys map[string]time.Time
 	suspicion
 	// markedAt is when this node last marked markedVersion of the integration for unexplained refusals, and
@@ -102,6 +102,23 @@ func (e *evidence) succeed(r *Request, now time.Time) {
 	if e.refused, e.markedAt = (crowd{}), (time.Time{}); len(e.refusedAt) > 0 {
 		delete(e.refusedAt, fmt.Sprint(r.Account.Variables))
 	}
+}
+
+// adoptCheck counts another node's check. That node may have repeated a result from before the refusals began.
+func (e *evidence) adoptCheck(r *Request, now time.Time) {
+	last := r.Account.LastCheck
+	switch at := now.Add(min(last.At.Sub(now), 0)); {
+	case !at.After(e.successes.last().at):
+	case last.Result == model.CheckAccepted:
+		e.succeed(r, at)
+	case last.Result == model.CheckRefused:
+		e.refused.add(r, at)
+		e.dropSample(r.Account.Tenant)
+	}
+}
+
+func (e *evidence) dropSample(tenant string) {
+	e.samples = slices.DeleteFunc(e.samples, func(ref model.Ref) bool { return ref.Tenant == tenant })
 }
 
 // otherSuccess returns the last success of another account.

@@ -96,6 +96,8 @@ type (
 		Working     []model.Ref          // one account of each tenant
 		RefusedKeys map[string]time.Time // by tenant, when a check last found a key refused
 	}
+	// CheckedElsewhere answers a Compare of a key that another node leads. The result is in LastCheck.
+	CheckedElsewhere struct{ *model.Account }
 	// HoldWritten ends a WriteHold. Changed reports whether the write has changed the hold.
 	HoldWritten struct {
 		WriteHold
@@ -163,6 +165,8 @@ func (m *Machine) Step(event Event, now time.Time, draw float64) []Effect {
 		m.change(e.Integration, now)
 	case Sampled:
 		m.samples, m.refusedKeys, m.sampledAt = e.Working, e.RefusedKeys, now
+	case CheckedElsewhere:
+		m.adoptCheck(&Request{Integration: m.in, Account: e.Account}, now)
 	case HoldWritten:
 		m.gate.written(e, now)
 	case Unserved:
