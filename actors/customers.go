@@ -116,7 +116,7 @@ func (s *System) compareElsewhere(ref model.Ref) {
 	}
 }
 
-// compare ignores a refusal, after which nothing is found out for now.
+// compare does nothing if the request gets no permit. A later refusal causes another comparison.
 func (a *account) compare() {
 	switch {
 	case !a.exists || a.job != nil || !canTestClient(a.rec, a.integration()):

@@ -38,6 +38,15 @@ func keyMayRecover(rec *model.Account) bool {
 	return !rec.Kind.Refreshes() && rec.State == model.StateNeedsReauth && rec.Reason == model.ReasonValuesRefused && !rec.RefusedSince.IsZero()
 }
 
+// pauseAfterRefusal returns for how long nobody can have a refused key checked again, so that the provider
+// does not lock its user out.
+func pauseAfterRefusal(last model.Check, now time.Time) time.Duration {
+	if age := now.Sub(last.At); last.Result == model.CheckRefused && age.Abs() < schedule.ConfirmationGap {
+		return schedule.ConfirmationGap - age
+	}
+	return 0
+}
+
 // check is a check that an actor has under way.
 type check struct {
 	protocol.Check

@@ -51,10 +51,7 @@ func checkInFlight(reason string) error {
 
 // checkNow begins a check, which calls finished at its end, unless a recent one makes that unnecessary.
 func (a *account) checkNow(finished func()) (recent bool, err error) {
-	last, gap, now := a.rec.LastCheck, checkMinGap, time.Now()
-	if last.Result == model.CheckRefused {
-		gap = schedule.ConfirmationGap
-	}
+	last, now := a.rec.LastCheck, time.Now()
 	switch paused := a.checkPaused(); {
 	case a.rec.State != model.StateActive:
 		return false, a.inactive()
@@ -62,7 +59,7 @@ func (a *account) checkNow(finished func()) (recent bool, err error) {
 		return false, &model.Unavailable{Err: model.ErrInvalid, Reason: "only keys and passwords are checked; this account gets tokens, so refresh it to see whether it works"}
 	case !schedule.ChecksKeys(a.integration()):
 		return false, &model.Unavailable{Err: model.ErrInvalid, Reason: "the integration has no request with which to check a credential; that needs connect_by: values and a facts_request"}
-	case paused != nil, now.Sub(last.At).Abs() < gap:
+	case paused != nil, now.Sub(last.At).Abs() < checkMinGap, pauseAfterRefusal(last, now) > 0:
 		return true, paused
 	case now.Before(a.checkDeadline):
 		return false, checkInFlight("another check of the credential is under way")

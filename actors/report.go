@@ -174,8 +174,8 @@ func (a *account) handleRefusalReport() error {
 		}
 		return unconfirmed(left, "the provider has refused "+protocol.CredentialName(a.rec)+" in a check; if it does so again after Retry-After, the account has to be authorised again")
 	}
-	if last := a.rec.LastCheck; last.Result == model.CheckRefused && now.Sub(last.At).Abs() < schedule.ConfirmationGap {
-		return unconfirmed(schedule.ConfirmationGap-now.Sub(last.At), "the provider has refused "+protocol.CredentialName(a.rec)+" again, and it is not known yet whether it accepts those of other customers")
+	if left := pauseAfterRefusal(a.rec.LastCheck, now); left > 0 {
+		return unconfirmed(left, "the provider has refused "+protocol.CredentialName(a.rec)+" again, and it is not known yet whether it accepts those of other customers")
 	}
 	scheduled := !a.rec.NextRefreshAt.IsZero() && !a.rec.NextRefreshAt.After(now) && !a.rec.RefusedSince.IsZero() // the second check is due
 	if !scheduled && now.After(a.checkDeadline) {

@@ -224,8 +224,12 @@ func TestDeadKeyIsFoundRightAfterTheOperatorsSecretWasMended(t *testing.T) {
 		r.wantState(model.StateActive, refs...)
 		p.refuse("t1")
 		r.editSecret()
+		within := time.Minute
+		if time.Since(r.get(refs[1]).RefusedSince) < time.Minute { // The daily check has just been refused, so it takes a further one.
+			within *= 2
+		}
 		r.reportFor(10*time.Second, refs[1])
-		time.Sleep(2 * time.Minute) // It takes a further check if the daily one has just been refused.
+		time.Sleep(within)
 		r.wantState(model.StateNeedsReauth, refs[1])
 		r.wantState(model.StateActive, refs[0], refs[2])
 	})

@@ -94,7 +94,11 @@ func TestKeysAreComparedAcrossNodes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer new(outcome).close(w)
+		defer func() {
+			if _, err := w.Close(); err != nil {
+				t.Error(err)
+			}
+		}()
 		api, refs := new(keyAPI), map[string][]model.Ref{}
 		w.wire.rt = api
 		time.Sleep(time.Minute) // until the shards have their planned leaders
