@@ -106,7 +106,7 @@ func TestReleasedLevelsGetNoFurtherRows(t *testing.T) {
 		rows[f.Level]++
 	}
 	// The fifth release has the level of the fourth.
-	for level, want := range map[Level]int{0: 0, FirstRelease: 0, SecondRelease: 12, ThirdRelease: 28, FourthRelease: 16} {
+	for level, want := range map[Level]int{0: 0, FirstRelease: 0, SecondRelease: 12, ThirdRelease: 28, FourthRelease: 16, SixthRelease: 6} {
 		if rows[level] != want {
 			t.Errorf("level %d has %d rows and was released with %d; give a new row a new level", level, rows[level], want)
 		}

@@ -14,12 +14,13 @@ import (
 
 // The levels of the versions. A level that is released gets no further rows.
 const (
-	FirstRelease  Level = 1 // commit 162c99b
-	SecondRelease Level = 2 // commit de240db
-	ThirdRelease  Level = 3 // commit 3514e79
-	FourthRelease Level = 4 // commit da631096
-	FifthRelease  Level = 4 // commit c71a64d, which added no stored form
-	SixthRelease  Level = 6 // 1.0.0; only unreleased builds had level 5
+	FirstRelease   Level = 1 // commit 162c99b
+	SecondRelease  Level = 2 // commit de240db
+	ThirdRelease   Level = 3 // commit 3514e79
+	FourthRelease  Level = 4 // commit da631096
+	FifthRelease   Level = 4 // commit c71a64d, which added no stored form
+	SixthRelease   Level = 6 // 1.0.0; only unreleased builds had level 5
+	SeventhRelease Level = 7 // 1.1.0
 )
 
 // Patches is the level whose nodes can apply a log entry that has only the changed fields of a record. It has no

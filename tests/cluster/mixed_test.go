@@ -30,9 +30,10 @@ var (
 	thirdRelease  = release{feature.ThirdRelease, history.Third}
 	fourthRelease = release{feature.FourthRelease, history.Fourth}
 	fifthRelease  = release{feature.FifthRelease, history.Fifth}
+	sixthRelease  = release{feature.SixthRelease, history.Sixth}
 
 	// newestRelease is the only release that the tests build without CLUSTER_LONG.
-	newestRelease = fifthRelease
+	newestRelease = sixthRelease
 )
 
 // program builds the release. All releases have the program under the name that it had in the first.
@@ -45,7 +46,7 @@ func TestEveryRecordSurvivesMixedVersions(t *testing.T) {
 	t.Parallel()
 	releases := []release{newestRelease}
 	if long() {
-		releases = []release{firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease}
+		releases = []release{firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease, sixthRelease}
 	}
 	for _, r := range releases {
 		t.Run(r.version[:7], func(t *testing.T) {

@@ -14,8 +14,8 @@ import (
 
 // The newest release, and its level.
 const (
-	newest      = "c71a64d"
-	newestLevel = feature.FifthRelease
+	newest      = "012c538"
+	newestLevel = feature.SixthRelease
 )
 
 // schemas are the parts of an OpenAPI document that list what can be stored.

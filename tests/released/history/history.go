@@ -23,10 +23,11 @@ const (
 	Third  = "3514e79987a3917393fb59621c2c4ff1b6f16fa2 tests: try more forms that lack a field, and start a group with trio"
 	Fourth = "da6310966a36fcdd926b24b1d0c834f9cdabd34a docs: compare one node, three nodes and Redis by the medians of three runs"
 	Fifth  = "c71a64d50a7cf9df12981331e327f7981dfce089 docs: say plainly where a replica's token has no mark"
+	Sixth  = "012c5388ed06d23dffa5d66451a1323df1dfa6c3 actors: state the pause after a refused check once"
 )
 
 // Releases returns all released versions, the oldest first.
-func Releases() []string { return []string{First, Second, Third, Fourth, Fifth} }
+func Releases() []string { return []string{First, Second, Third, Fourth, Fifth, Sixth} }
 
 // Sources returns a temporary folder with the sources of a version. If the repository lacks the
 // commit, as a shallow clone does, Sources calls [process.Missing].

@@ -232,11 +232,17 @@ func (w *world) rotate(l *released.List) {
 	w.note(errors.Join(err, offErr, ownErr))
 }
 
-// learn lets grantd learn a lifetime that the provider does not return, which takes a
-// minute.
+// learn lets grantd learn a lifetime that the provider does not return, which takes two
+// minutes.
 func (w *world) learn(o *outside) {
 	w.imported(o, "learned", "quiet")
 	w.refreshed("learned", "")
+	w.reportAfterAMinute()
+	w.reportAfterAMinute()
+	w.note(w.happened("learned", model.WhatLifetimeCorrected))
+}
+
+func (w *world) reportAfterAMinute() {
 	if w.err != nil {
 		return
 	}
@@ -248,7 +254,7 @@ func (w *world) learn(o *outside) {
 	w.note(err)
 	if w.err == nil {
 		_, err = w.Refresh(w.ctx, tenant+"/learned", &seen.Generation)
-		w.note(errors.Join(err, w.happened("learned", model.WhatLifetimeCorrected)))
+		w.note(err)
 	}
 }
 

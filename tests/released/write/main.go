@@ -8,7 +8,7 @@
 // commands, and kills them in the middle of a refresh.
 //
 // The archives and lists are written to tests/released/COMMIT. Existing data is not changed.
-// The command takes about four minutes.
+// The command takes about six minutes.
 package main
 
 import (
