@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"strings"
+	"sync"
 	"sync/atomic"
 
 	"github.com/grantd/grantd/internal/model"
@@ -73,8 +74,8 @@ func (b *body) bufferForReplay(r *http.Request) error {
 		b.none = true
 	case r.ContentLength > maxReplayBody || r.Header.Get("Upgrade") != "":
 	case r.ContentLength < 0:
-		b.recorder = &bodyRecorder{ReadCloser: r.Body}
-		r.Body = b.recorder
+		b.recorder = &bodyRecorder{source: r.Body, kept: []byte{}}
+		r.Body, r.GetBody = io.NopCloser(&bodyReader{recorder: b.recorder}), b.recorder.replay
 	default:
 		r.Header.Del("Expect") // the body is here
 		read := bytes.NewBuffer(make([]byte, 0, r.ContentLength))
@@ -103,6 +104,13 @@ func (b *body) rewind() bool {
 	return b.none || b.buffered != nil
 }
 
+// release ends the reading of the caller's body, which is not allowed once the handler has returned.
+func (b *body) release() {
+	if b.recorder != nil {
+		b.recorder.released.Store(true)
+	}
+}
+
 // setBody gives a request a body that is in memory. If body is nil, the request keeps its own.
 func setBody(req *http.Request, body []byte) {
 	if body != nil {
@@ -111,24 +119,65 @@ func setBody(req *http.Request, body []byte) {
 	}
 }
 
+var errNotKept = fmt.Errorf("the request must be sent again, but grantd keeps only %d MiB of a body", maxReplayBody>>20)
+
 // bodyRecorder keeps what is read of a body, unless that becomes too long.
 type bodyRecorder struct {
-	io.ReadCloser
-	kept  []byte
-	long  bool
-	whole atomic.Bool // kept has all of the body, and does not change any more
+	source   io.Reader
+	released atomic.Bool // source must not be read any more
+	long     atomic.Bool // kept was dropped
+	whole    atomic.Bool // kept has all of the body, and does not change any more
+
+	mu   sync.Mutex // lets one attempt read at a time
+	kept []byte
+	read int64 // bytes of source
+	err  error // with which source has ended
+}
+
+// replay returns the body from its beginning, even if the caller is still sending it. The transport asks for
+// that when it repeats a request, such as one that an HTTP/2 server has not processed before its GOAWAY.
+func (t *bodyRecorder) replay() (io.ReadCloser, error) {
+	if t.long.Load() {
+		return nil, errNotKept
+	}
+	return io.NopCloser(&bodyReader{recorder: t}), nil
+}
+
+// readAt reads the next bytes for an attempt that has got offset bytes so far.
+func (t *bodyRecorder) readAt(p []byte, offset int64) (n int, err error) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	switch {
+	case offset < int64(len(t.kept)):
+		return copy(p, t.kept[offset:]), nil
+	case offset < t.read:
+		return 0, errNotKept
+	case t.err != nil:
+		return 0, t.err
+	case t.released.Load():
+		return 0, http.ErrBodyReadAfterClose
+	}
+	n, t.err = t.source.Read(p)
+	t.read += int64(n)
+	if t.read > maxReplayBody {
+		t.kept = nil
+		t.long.Store(true)
+	} else {
+		t.kept = append(t.kept, p[:n]...)
+		t.whole.Store(errors.Is(t.err, io.EOF))
+	}
+	return n, t.err
+}
+
+// bodyReader is the body of one attempt to send a request.
+type bodyReader struct {
+	recorder *bodyRecorder
+	offset   int64
 }
 
 // Read implements io.Reader.
-func (t *bodyRecorder) Read(p []byte) (int, error) {
-	n, err := t.ReadCloser.Read(p)
-	switch {
-	case t.long || t.whole.Load():
-	case len(t.kept)+n > maxReplayBody:
-		t.kept, t.long = nil, true
-	default:
-		t.kept = append(t.kept, p[:n]...)
-		t.whole.Store(errors.Is(err, io.EOF))
-	}
+func (r *bodyReader) Read(p []byte) (int, error) {
+	n, err := r.recorder.readAt(p, r.offset)
+	r.offset += int64(n)
 	return n, err
 }

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
+	"testing/iotest"
 
 	"github.com/grantd/grantd/internal/apiauth"
 	"github.com/grantd/grantd/internal/model"
@@ -75,5 +77,48 @@ func TestAnErrorThatQuotesTheBodyHasNoKey(t *testing.T) {
 	answer, err := call{method: "POST", body: `{"a":1}`}.to(t, p)
 	if want := `{"key":"[redacted]","a":1}` + "\n"; err != nil || answer.Body.String() != want {
 		t.Errorf("%s, %v", answer.Body, err)
+	}
+}
+
+// The transport calls GetBody after a GOAWAY, however much of the body it has read by then.
+func TestABodyOfUnknownLengthCanBeSentAgain(t *testing.T) {
+	for _, tc := range []struct {
+		length, read int
+		want         error
+	}{
+		{0, 1, nil}, {100, 0, nil}, {100, 37, nil}, {100, 100, nil}, {100, 101, nil},
+		{maxReplayBody, maxReplayBody + 1, nil}, {2 * maxReplayBody, 37, nil}, {2 * maxReplayBody, maxReplayBody + 1, errNotKept},
+	} {
+		sent := strings.Repeat("0123456789", tc.length/10+1)[:tc.length]
+		r := httptest.NewRequest(http.MethodPost, "/", iotest.HalfReader(strings.NewReader(sent)))
+		if err := new(body).bufferForReplay(r); err != nil {
+			t.Fatal(err)
+		}
+		_, _ = io.CopyN(io.Discard, r.Body, int64(tc.read))
+		_ = r.Body.Close()
+		again, err := r.GetBody()
+		if !errors.Is(err, tc.want) {
+			t.Errorf("%+v: %v", tc, err)
+		}
+		if err != nil {
+			continue
+		}
+		_, _ = r.Body.Read(make([]byte, 3)) // a late read of the first attempt
+		if got, err := io.ReadAll(again); err != nil || string(got) != sent {
+			t.Errorf("%+v: the second attempt has %d bytes: %v", tc, len(got), err)
+		}
+	}
+}
+
+func TestABodyThatBrokeOffIsNotSentAgainAsWhole(t *testing.T) {
+	r := httptest.NewRequest(http.MethodPost, "/", iotest.TimeoutReader(strings.NewReader("half")))
+	var b body
+	if err := b.bufferForReplay(r); err != nil {
+		t.Fatal(err)
+	}
+	_, _ = io.ReadAll(r.Body)
+	again, _ := r.GetBody()
+	if _, err := io.ReadAll(again); !errors.Is(err, iotest.ErrTimeout) || b.rewind() {
+		t.Errorf("the second attempt ends with %v", err)
 	}
 }

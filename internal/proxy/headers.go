@@ -93,11 +93,11 @@ func (f *forward) clean(h http.Header, status int) {
 	}
 }
 
-// interimWriter passes on the interim answers of an API, such as 103 Early Hints. After each of
-// them, Go's reverse proxy deletes all headers, also those of grantd.
+// interimWriter drops the interim answers of an API, such as 103 Early Hints, because some clients and reverse
+// proxies take one for the final answer. The server itself sends 100 Continue when the body is first read.
+// After each interim answer, Go's reverse proxy deletes all headers, also those of grantd.
 type interimWriter struct {
 	http.ResponseWriter
-	f       *forward
 	own     http.Header // of grantd
 	deleted bool
 }
@@ -105,11 +105,10 @@ type interimWriter struct {
 // WriteHeader implements http.ResponseWriter.
 func (w *interimWriter) WriteHeader(status int) {
 	if status < http.StatusOK && status != http.StatusSwitchingProtocols {
-		w.f.clean(w.Header(), status)
 		w.deleted = true
-	} else {
-		w.restore()
+		return
 	}
+	w.restore()
 	w.ResponseWriter.WriteHeader(status)
 }
 

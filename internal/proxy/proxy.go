@@ -248,13 +248,14 @@ func (p *Proxy) Serve(lookup context.Context, w http.ResponseWriter, r *http.Req
 	if err := f.takeBody(out); err != nil {
 		return err
 	}
+	defer f.body.release()
 	defer func() {
 		if stop != nil {
 			stop()
 		}
 	}()
 	defer p.count(f) // also if the answer breaks off
-	answer := &interimWriter{ResponseWriter: w, f: f, own: maps.Clone(w.Header())}
+	answer := &interimWriter{ResponseWriter: w, own: maps.Clone(w.Header())}
 	p.reverse.ServeHTTP(answer, out)
 	if f.err != nil {
 		answer.restore()

@@ -63,7 +63,8 @@ func sendWhole(addr, head string, body int) (*http.Response, error) {
 	}
 }
 
-// An API can send several answers to a request, such as 103 Early Hints.
+// An API can send several answers to a request, such as 103 Early Hints. Python's requests would take
+// the first for the final one.
 func TestInterimAnswersChangeNothing(t *testing.T) {
 	t.Parallel()
 	var p *rig.Proxied
@@ -84,7 +85,7 @@ func TestInterimAnswersChangeNothing(t *testing.T) {
 			return nil
 		}}))
 		res, _ := p.Ask(req)
-		if link := "<" + p.URL + "/v1/proxy/acme/crm/style>; rel=preload"; hints.Get("Link") != link || hints.Get("X-Echo") != "Bearer [redacted]" {
+		if hints != nil {
 			t.Errorf("%s: the hints are %v", path, hints)
 		}
 		if res.StatusCode != want || len(res.Header["X-Request-Id"]) != 1 {
