@@ -40,13 +40,14 @@ func TestSlowPagesShowProgressAndThenTheWholeResult(t *testing.T) {
 	})
 }
 
-func TestOnlyCallersThatAskGetInterimAnswers(t *testing.T) {
+func TestCallersThatPreferToWaitGetOneWholeAnswer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := apitest.NewWorld(t)
 		w.Audit.FindTakes = time.Minute
-		for prefer, want := range map[string]int{"": http.StatusOK, "wait=5": http.StatusOK, "wait=5, Processing": http.StatusProcessing} {
-			if first := w.Call("GET", "/v1/audit/entries", apitest.AdminKey, "", "Prefer", prefer).Code; first != want {
-				t.Errorf("with Prefer: %s, the first status is %d", prefer, first)
+		for prefer, whole := range map[string]bool{"": false, "wait=5": false, "wait=5, Processing": true} {
+			first := w.Call("GET", "/v1/audit/entries", apitest.AdminKey, "", "Prefer", prefer)
+			if first.Code != http.StatusOK || strings.Contains(first.Body.String(), `"n1"`) != whole {
+				t.Errorf("with Prefer: %s, the first answer is %d %s", prefer, first.Code, first.Body)
 			}
 		}
 	})

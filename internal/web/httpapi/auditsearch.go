@@ -56,10 +56,10 @@ func (a *api) searchAudit(req *request) error {
 	return req.json(http.StatusOK, out)
 }
 
-// findInAudit runs a search. A caller that follows its progress decides how long it may take. For other callers
+// findInAudit runs a search. A caller that prefers to wait decides how long it may take. For other callers
 // the search ends before the request does, so that they get what has been found.
 func (req *request) findInAudit(s audit.Search) (found audit.Found) {
-	if req.wantsProgress() {
+	if req.prefersToWait() {
 		req.withProgress(func(report func(int)) {
 			s.Progress = report
 			found = req.a.Audit.Find(req.r.Context(), s)

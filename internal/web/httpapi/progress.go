@@ -15,18 +15,24 @@ import (
 // progressEvery is the time between two interim answers.
 const progressEvery = 600 * time.Millisecond
 
-// wantsProgress reports whether the caller has asked for interim answers. Other callers get none, because some
-// clients and proxies take an interim answer for the final one.
-func (req *request) wantsProgress() bool {
+// prefersToWait reports whether the caller has asked for the whole result, however long that takes.
+func (req *request) prefersToWait() bool {
 	preferences := clean.List(strings.ToLower(strings.Join(req.r.Header.Values("Prefer"), ",")))
-	return req.r.ProtoAtLeast(1, 1) && slices.Contains(preferences, "processing")
+	return slices.Contains(preferences, "processing")
 }
 
-// withProgress runs work, and meanwhile sends interim answers with the percentage that work has last reported.
-// It lifts the deadlines of the connection for that time. work must not touch the answer.
+// withProgress runs work without the deadlines of the connection. work must not touch the answer.
+//
+// The dashboard meanwhile gets interim answers with the percentage that work has last reported. None is sent
+// over the network: some clients and reverse proxies take it for the final answer, and the final answer for
+// that of their next request.
 func (req *request) withProgress(work func(report func(percent int))) {
-	c := http.NewResponseController(req)
-	_ = c.SetReadDeadline(time.Time{})
+	if !req.fromDashboard() {
+		_, _, done := req.withoutDeadlines()
+		defer done()
+		work(func(int) {})
+		return
+	}
 	var percent atomic.Int64
 	var sender sync.WaitGroup
 	done := make(chan struct{})
@@ -39,7 +45,6 @@ func (req *request) withProgress(work func(report func(percent int))) {
 				return
 			case <-tick:
 			}
-			_ = c.SetWriteDeadline(time.Now().Add(writeTimeout))
 			req.Header().Set("Progress", fmt.Sprintf("%d/100", percent.Load()))
 			req.WriteHeader(http.StatusProcessing)
 			req.Header().Del("Progress")
