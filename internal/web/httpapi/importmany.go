@@ -31,6 +31,8 @@ const (
 	linesAtOnce = 256
 	// importRoom bounds the bytes of these lines. Short lines count as importRoom/linesAtOnce.
 	importRoom = 8 << 20
+	// maxHeldResults bounds the bytes of results that wait for the end of the body; see [mayBeHalfDuplex].
+	maxHeldResults = 16 << 20
 )
 
 // importAccounts answers POST /v1/accounts:import with a result for each line, in order. Lines are
@@ -256,9 +258,16 @@ func (m *manyImports) end(l *importLine) {
 
 // write answers with the results, in order. It passes them on when the next one is not there yet.
 func (m *manyImports) write(w *slowAnswer) error {
-	w.WriteHeader(http.StatusOK)
+	_ = w.c.SetWriteDeadline(time.Time{}) // each write sets its own
+	begin := sync.OnceFunc(func() { w.WriteHeader(http.StatusOK) })
+	hold := mayBeHalfDuplex(m.req.r)
 	var out bytes.Buffer
 	flush := func() error {
+		if hold && out.Len() < maxHeldResults {
+			return nil
+		}
+		hold = false
+		begin()
 		if _, err := w.Write(out.Bytes()); err != nil {
 			return err
 		}
@@ -277,6 +286,7 @@ func (m *manyImports) write(w *slowAnswer) error {
 			l, more = <-m.lines
 		}
 		if !more {
+			hold = false
 			return flush()
 		}
 		select {

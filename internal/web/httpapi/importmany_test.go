@@ -136,6 +136,36 @@ func TestResultsComeWhileTheBodyIsSent(t *testing.T) {
 	})
 }
 
+func TestResultsWaitForTheBodyBehindNginx(t *testing.T) {
+	for _, tc := range []struct {
+		header, value string
+		length        int64
+		waits         bool
+	}{
+		{"Accept", "*/*", 1000, false},
+		{"X-Forwarded-For", "192.0.2.7", 1000, true},
+		{"X-Forwarded-For", "192.0.2.7", -1, false},
+		{"Grantd-Duplex", "half", -1, true},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			from, to := io.Pipe()
+			r, rec := httptest.NewRequest(http.MethodPost, "/v1/accounts:import", from), httptest.NewRecorder()
+			r.Header.Set("Authorization", "Bearer "+apitest.AdminKey)
+			r.Header.Set(tc.header, tc.value)
+			r.ContentLength = tc.length
+			go apitest.NewWorld(t).Handler.ServeHTTP(rec, r)
+			_, _ = io.WriteString(to, aLine("acme", "one")+"\n")
+			synctest.Wait()
+			waited := !rec.Flushed
+			_ = to.Close()
+			synctest.Wait()
+			if waited != tc.waits || !strings.Contains(rec.Body.String(), `"created"`) {
+				t.Errorf("%+v: waited %v for %s", tc, waited, rec.Body)
+			}
+		})
+	}
+}
+
 func TestBodyOfAnImportBreaksOff(t *testing.T) {
 	w := apitest.NewWorld(t)
 	body := io.MultiReader(strings.NewReader(aLine("acme", "one")+"\n"+aLine("acme", "two")[:50]), iotest.ErrReader(io.ErrUnexpectedEOF))

@@ -46,6 +46,14 @@ func (p Proxies) Host(r *http.Request) string {
 	return strings.TrimSpace(forwarded)
 }
 
+// mayBeHalfDuplex reports whether an answer should wait for the end of the request's body, because nginx
+// stops sending a body once the answer has begun. A caller that streams its body may itself wait for the answer,
+// so for such a request the reverse proxy must ask.
+func mayBeHalfDuplex(r *http.Request) bool {
+	forwarded := r.Header.Get("X-Forwarded-For") != "" || !r.ProtoAtLeast(1, 1)
+	return forwarded && r.ContentLength > 0 || r.Header.Get("Grantd-Duplex") == "half"
+}
+
 // parseHop reads an address of X-Forwarded-For. Some proxies add the port.
 func parseHop(text string) (netip.Addr, error) {
 	if ap, err := netip.ParseAddrPort(text); err == nil {
