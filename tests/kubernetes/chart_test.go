@@ -165,6 +165,13 @@ func TestIngressRoutesEverythingButMetrics(t *testing.T) {
 	}
 }
 
+func TestIngressRoutesOnlyThePathOfThePublicURL(t *testing.T) {
+	ingress := rendered(t, render(t, "", "ingress.enabled=true", "publicUrl=https://tools.example.com/grants"), "Ingress")
+	if strings.Count(ingress, "- path: ") != 1 || !strings.Contains(ingress, "- path: /grants\n") {
+		t.Error(ingress)
+	}
+}
+
 // TestWithAnAPIServer has the tests that need no pods. They share a server, because it takes long to start.
 func TestWithAnAPIServer(t *testing.T) {
 	s := startServer(t)

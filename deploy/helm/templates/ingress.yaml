@@ -24,6 +24,10 @@ spec:
           {{- range list "/v1" "/ui" "/connect" "/callback" "/oauth" "/livez" "/readyz" "/connections.js" "/openapi.json" "/llms.txt" "/docs" }}
           {{- $paths = append $paths (dict "path" . "pathType" (ternary "ImplementationSpecific" "Prefix" (contains "." .))) }}
           {{- end }}
+          {{- /* A node does not serve /metrics below the path of its public URL. */}}
+          {{- with (urlParse .Values.publicUrl).path }}
+          {{- $paths = list (dict "path" .) }}
+          {{- end }}
           {{- range .Values.ingress.paths | default $paths }}
           - path: {{ .path }}
             pathType: {{ .pathType | default "Prefix" }}

@@ -82,6 +82,18 @@ var pageCSS string
 
 var parsePage = sync.OnceValues(func() (*template.Template, error) { return template.New("page").Parse(pageHTML) })
 
+// Below returns the page for an installation whose public URL has a path, such as "/grants".
+func (p Page) Below(basePath string) Page {
+	if strings.HasPrefix(p.Provider.Logo, "/") {
+		p.Provider.Logo = basePath + p.Provider.Logo
+	}
+	if p.Form != nil && p.Form.Action != "" {
+		p.Form = new(*p.Form)
+		p.Form.Action = basePath + p.Form.Action
+	}
+	return p
+}
+
 // Write answers with the page. Its policy lets a browser load only the logos. Forms lead here
 // and, after our redirect, to the provider.
 func (p Page) Write(w http.ResponseWriter) error {

@@ -211,7 +211,7 @@ func connectedPath(account string) string { return "/ui/connected?account=" + ur
 func (v *visit) connectByLink(a wire.NewAccount, send bool) error {
 	n := wire.NewLink{Tenant: a.Tenant, Account: a.ID, DisplayName: a.DisplayName, User: a.User, Integration: a.Integration, TTL: linkLife.String()}
 	public := strings.TrimSuffix(v.d.PublicURL(), "/")
-	open := !send && v.r.Header.Get("Origin") == public
+	open := !send && v.r.Header.Get("Origin") == clean.OriginOf(public)
 	if open {
 		n.ReturnURL, n.TTL = public+"/ui/connected", ""
 	}

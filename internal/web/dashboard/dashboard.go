@@ -50,15 +50,18 @@ type Config struct {
 	Installation func() (string, error)
 	// PublicURL returns the address at which people and providers reach this installation.
 	PublicURL func() string
-	Logger    *slog.Logger
+	// BasePath is the escaped path of that address, such as "/grants", or "". Requests arrive without it.
+	BasePath string
+	Logger   *slog.Logger
 }
 
 // Dashboard answers all requests below /ui/. It holds no sessions and may be used
 // concurrently.
 type Dashboard struct {
 	Config
-	mux    *http.ServeMux
-	routes routes
+	mux     *http.ServeMux
+	routes  routes
+	rebaser *strings.Replacer
 }
 
 //go:embed pages assets
@@ -102,7 +105,7 @@ var basicRoutes = routes{
 // New returns the dashboard.
 func New(c Config) *Dashboard {
 	all := routes{}
-	d := &Dashboard{Config: c, mux: http.NewServeMux(), routes: all}
+	d := &Dashboard{Config: c, mux: http.NewServeMux(), routes: all, rebaser: newRebaser(c.BasePath)}
 	for _, some := range []routes{
 		auditRoutes,
 		basicRoutes,

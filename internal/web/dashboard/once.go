@@ -59,7 +59,8 @@ func (v *visit) formID() string {
 
 // settle records where a repetition of the form leads, or that the form may be sent again.
 func (v *visit) settle(claim *batch.FormClaim, failed bool) error {
-	ctx, to, page := v.r.Context(), v.w.Header().Get("Location"), cmp.Or(v.result, v.d.pageOf(v.r))
+	ctx, page := v.r.Context(), cmp.Or(v.result, v.d.pageOf(v.r))
+	to := v.d.withoutBasePath(v.w.Header().Get("Location"))
 	switch {
 	case strings.HasPrefix(to, "/ui/"): // Other addresses are connect links, which are secrets.
 		if path, _, hasNotice := strings.Cut(to, "?done="); hasNotice {

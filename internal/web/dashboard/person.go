@@ -4,7 +4,6 @@ import (
 	"crypto/rand"
 	"net/http"
 	"net/url"
-	"strings"
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/web/signin"
@@ -79,13 +78,13 @@ func (d *Dashboard) beginSignIn(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	d.setAttemptCookie(w, value, int(signin.AttemptLifetime.Seconds()))
-	redirect(w, to)
+	d.redirect(w, to)
 }
 
 // finishSignIn answers GET /ui/signin/callback.
 func (d *Dashboard) finishSignIn(w http.ResponseWriter, r *http.Request) {
 	var begun attempt
-	if c, err := r.Cookie(cookieName(attemptCookie, d.publicTLS())); err != nil || !d.open(r.Context(), attemptLabel, c.Value, &begun) {
+	if c, err := r.Cookie(d.attemptScope().name(attemptCookie)); err != nil || !d.open(r.Context(), attemptLabel, c.Value, &begun) {
 		begun = attempt{}
 	}
 	next, answer := ownPath(string(begun.Next)), r.URL.Query()
@@ -110,8 +109,8 @@ func (d *Dashboard) finishSignIn(w http.ResponseWriter, r *http.Request) {
 	default:
 		d.Logger.InfoContext(r.Context(), "a person signed in to the dashboard", "key", key.ID, "subject", key.Person.Subject, "role", key.Person.Role)
 		d.SignedIn(w, r, key)
-		setSessionCookie(w, d.publicTLS(), value, int(lifetime.Seconds()))
-		redirect(w, next) // see fromElsewhere
+		setSessionCookie(w, d.publicScope(), value, int(lifetime.Seconds()))
+		d.redirect(w, next) // see fromElsewhere
 	}
 }
 
@@ -129,14 +128,8 @@ func (d *Dashboard) refusePerson(w http.ResponseWriter, r *http.Request, next st
 	d.showSignIn(w, r, refusal.Status, refusal.Text, signInBody{Next: next, OtherAccount: refusal.Person != ""})
 }
 
-// publicTLS reports whether browsers reach the public address over TLS.
-func (d *Dashboard) publicTLS() bool { return strings.HasPrefix(d.PublicURL(), "https://") }
-
 // setAttemptCookie uses SameSite=Lax, because the browser must send the cookie when it comes from the
 // identity provider.
 func (d *Dashboard) setAttemptCookie(w http.ResponseWriter, value string, maxAge int) {
-	secure := d.publicTLS()
-	http.SetCookie(w, &http.Cookie{
-		Name: cookieName(attemptCookie, secure), Value: value, Path: "/", MaxAge: maxAge, Secure: secure, HttpOnly: true, SameSite: http.SameSiteLaxMode,
-	})
+	d.attemptScope().set(w, attemptCookie, value, maxAge, http.SameSiteLaxMode)
 }

@@ -31,19 +31,19 @@ func (v *visit) report(p progress) {
 	if v.slow.title == "" || time.Since(v.slow.reported) < progressEvery {
 		return
 	}
-	pages, err := loadPages()
-	if err != nil {
-		return // rendering the page reports it
+	send := func(name string, data any) {
+		part, _ := v.d.execute("problem", name, data) // rendering the page reports an error
+		_, _ = v.w.Write(part)                        // a browser that has gone needs no answer
 	}
-	layout, c := pages["problem"], http.NewResponseController(v.w)
+	c := http.NewResponseController(v.w)
 	_ = c.SetReadDeadline(time.Time{})
 	_ = c.SetWriteDeadline(time.Now().Add(time.Minute))
 	if !v.slow.begun {
 		pageHeaders(v.w.Header())
 		v.w.Header().Set("X-Accel-Buffering", "no")
-		_ = layout.ExecuteTemplate(v.w, "top", v.frame("", v.slow.title, nil)) // a browser that has gone needs no answer
+		send("top", v.frame("", v.slow.title, nil))
 	}
-	_ = layout.ExecuteTemplate(v.w, "progress", p)
+	send("progress", p)
 	_ = c.Flush()
 	v.slow.begun, v.slow.reported = true, time.Now()
 }

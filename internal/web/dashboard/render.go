@@ -34,12 +34,6 @@ func pageHeaders(h http.Header) {
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")
 }
 
-func redirect(w http.ResponseWriter, path string) {
-	pageHeaders(w.Header())
-	w.Header().Set("Location", path)
-	w.WriteHeader(http.StatusSeeOther)
-}
-
 // frame is what all pages have in common.
 type frame struct {
 	visit *visit // nil: nobody is signed in
@@ -108,12 +102,24 @@ func (d *Dashboard) problemPage(w http.ResponseWriter, r *http.Request, status i
 	d.write(w, r, status, frame{Title: title, Page: "problem", Body: d.problemOf(r, status, "")})
 }
 
-func (d *Dashboard) write(w http.ResponseWriter, r *http.Request, status int, f frame) {
-	var b bytes.Buffer
-	t, err := loadPages()
-	if err == nil {
-		err = t[f.Page].ExecuteTemplate(&b, "layout.html", f)
+// execute returns the HTML of one of a page's templates.
+func (d *Dashboard) execute(page, name string, data any) ([]byte, error) {
+	pages, err := loadPages()
+	if err != nil {
+		return nil, err
 	}
+	var b bytes.Buffer
+	if err := pages[page].ExecuteTemplate(&b, name, data); err != nil {
+		return nil, err
+	}
+	if d.BasePath == "" {
+		return b.Bytes(), nil
+	}
+	return []byte(d.rebaser.Replace(b.String())), nil
+}
+
+func (d *Dashboard) write(w http.ResponseWriter, r *http.Request, status int, f frame) {
+	page, err := d.execute(f.Page, "layout.html", f)
 	if err != nil {
 		d.Logger.ErrorContext(r.Context(), "a page of the dashboard does not render", "page", f.Page, "err", err)
 		http.Error(w, "This page does not render. The log says why.", http.StatusInternalServerError)
@@ -121,10 +127,10 @@ func (d *Dashboard) write(w http.ResponseWriter, r *http.Request, status int, f 
 	}
 	if !f.Begun {
 		pageHeaders(w.Header())
-		w.Header().Set("Content-Length", strconv.Itoa(b.Len()))
+		w.Header().Set("Content-Length", strconv.Itoa(len(page)))
 		w.WriteHeader(status)
 	}
-	_, _ = w.Write(b.Bytes()) // a browser that has gone needs no answer
+	_, _ = w.Write(page) // a browser that has gone needs no answer
 }
 
 // functions are those that templates can call.

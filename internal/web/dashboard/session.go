@@ -30,15 +30,6 @@ const sessionLife = 12 * time.Hour
 
 const sessionCookie = "grantd-session"
 
-// cookieName returns the name under which a cookie is set. With the prefix __Host- browsers accept it
-// only over TLS, from this host. Over plain HTTP they would drop it, so it has no prefix there.
-func cookieName(name string, secure bool) string {
-	if secure {
-		return "__Host-" + name
-	}
-	return name
-}
-
 var sessionLabel = model.Label{Tenant: model.SystemTenant, Field: model.FieldSession}
 
 // seal returns the value of a cookie that holds the JSON of content.
@@ -64,8 +55,8 @@ func (d *Dashboard) open(ctx context.Context, label model.Label, cookie string, 
 // session returns the session of a request, and its key. ok is false if the person must
 // sign in.
 func (d *Dashboard) session(r *http.Request) (_ session, key *access.Key, ok bool) {
-	for _, secure := range []bool{true, false} {
-		for _, c := range r.CookiesNamed(cookieName(sessionCookie, secure)) {
+	for _, scope := range []cookieScope{d.publicScope(), {secure: true}, {}} {
+		for _, c := range r.CookiesNamed(scope.name(sessionCookie)) {
 			var s session
 			if d.open(r.Context(), sessionLabel, c.Value, &s) && time.Now().Unix() < s.Ends {
 				key, ok = d.keyOf(s)
@@ -119,14 +110,14 @@ func (d *Dashboard) signedIn(page func(*visit) error) http.Handler {
 // Browsers send a SameSite=Strict cookie only from there.
 func (d *Dashboard) fromElsewhere(w http.ResponseWriter, r *http.Request) {
 	pageHeaders(w.Header())
-	w.Header().Set("Refresh", "0; url=/ui/signin?next="+url.QueryEscape(r.URL.RequestURI()))
+	w.Header().Set("Refresh", "0; url="+d.BasePath+"/ui/signin?next="+url.QueryEscape(r.URL.RequestURI()))
 	w.WriteHeader(http.StatusOK)
 }
 
 // askForKey answers GET /ui/signin.
 func (d *Dashboard) askForKey(w http.ResponseWriter, r *http.Request) {
 	if _, _, ok := d.session(r); ok && d.Current() {
-		redirect(w, ownPath(r.URL.Query().Get("next")))
+		d.redirect(w, ownPath(r.URL.Query().Get("next")))
 		return
 	}
 	d.signInPage(w, r, http.StatusOK, "")
@@ -161,29 +152,18 @@ func (d *Dashboard) signIn(w http.ResponseWriter, r *http.Request) {
 	if key, ok := d.Keys.Recall(reminder); ok {
 		d.Logger.InfoContext(r.Context(), "a person signed in to the dashboard", "key", key.ID)
 	}
-	setSessionCookie(w, overTLS(r), value, int(sessionLife/time.Second))
-	redirect(w, ownPath(r.PostForm.Get("next")))
+	setSessionCookie(w, d.formScope(r), value, int(sessionLife/time.Second))
+	d.redirect(w, ownPath(r.PostForm.Get("next")))
 }
 
 // signOut needs no token: at worst, a person must sign in again.
 func (d *Dashboard) signOut(w http.ResponseWriter, r *http.Request) {
-	setSessionCookie(w, overTLS(r), "", -1)
-	redirect(w, "/ui/signin")
+	setSessionCookie(w, d.formScope(r), "", -1)
+	d.redirect(w, "/ui/signin")
 }
 
-func setSessionCookie(w http.ResponseWriter, secure bool, value string, maxAge int) {
-	http.SetCookie(w, &http.Cookie{
-		Name: cookieName(sessionCookie, secure), Value: value, Path: "/", MaxAge: maxAge, Secure: secure, HttpOnly: true, SameSite: http.SameSiteStrictMode,
-	})
-}
-
-// overTLS reports whether the browser speaks TLS, to us or to a proxy in front. The browser
-// itself says so in the Origin of a form, whatever the proxy adds.
-func overTLS(r *http.Request) bool {
-	if origin, err := url.Parse(r.Header.Get("Origin")); err == nil && origin.Host != "" {
-		return origin.Scheme == "https"
-	}
-	return r.TLS != nil || strings.EqualFold(r.Header.Get("X-Forwarded-Proto"), "https")
+func setSessionCookie(w http.ResponseWriter, scope cookieScope, value string, maxAge int) {
+	scope.set(w, sessionCookie, value, maxAge, http.SameSiteStrictMode)
 }
 
 // ownPath returns the path if it leads to a page of the dashboard, and else that of the first

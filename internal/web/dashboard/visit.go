@@ -192,7 +192,7 @@ func (v *visit) back(path, done string) error {
 	if done != "" {
 		path += "?done=" + done
 	}
-	redirect(v.w, path)
+	v.d.redirect(v.w, path)
 	return nil
 }
 

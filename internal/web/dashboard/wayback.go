@@ -21,12 +21,12 @@ func (d *Dashboard) pageOf(r *http.Request) string {
 }
 
 // toPage answers GET at the address of a form, which people load again or bookmark after they have sent it.
-func (d *Dashboard) toPage(w http.ResponseWriter, r *http.Request) { redirect(w, d.pageOf(r)) }
+func (d *Dashboard) toPage(w http.ResponseWriter, r *http.Request) { d.redirect(w, d.pageOf(r)) }
 
 // origin returns the address of the page on which a person has sent a form.
 func (d *Dashboard) origin(r *http.Request) string {
 	if from, err := url.Parse(r.Referer()); err == nil && from.Path != "" {
-		return ownPath(from.RequestURI())
+		return ownPath(d.withoutBasePath(from.RequestURI()))
 	}
 	return d.pageOf(r)
 }

@@ -45,7 +45,7 @@ func (a *api) createAccount(req *request) error {
 	status := http.StatusOK
 	if created {
 		status = http.StatusCreated
-		req.Header().Set("Location", "/v1/accounts/"+url.PathEscape(account.Tenant)+"/"+url.PathEscape(account.ID))
+		req.setLocation("/v1/accounts/" + url.PathEscape(account.Tenant) + "/" + url.PathEscape(account.ID))
 	}
 	return req.json(status, accountOf(account))
 }

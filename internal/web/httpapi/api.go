@@ -44,6 +44,7 @@ type api struct {
 	offers  *offers.Offers
 	buffers sync.Pool // of *tokenBuffer
 
+	basePath  string // see basepath.go
 	dashboard *dashboard.Dashboard
 }
 
@@ -57,6 +58,7 @@ func New(d Deps, o Options) http.Handler {
 	if a.timeout <= 0 {
 		a.timeout = defaultRequestTimeout
 	}
+	a.basePath = basePathOf(d.Connect.PublicURL())
 	a.dashboard = a.newDashboard()
 	a.metrics = newMetrics(o.Registerer, a.log)
 	a.mux = newMux(a.routes(), a.metrics)

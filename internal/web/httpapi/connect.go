@@ -170,7 +170,7 @@ func (req *request) page(p connectpage.Page, err error) error {
 	if err != nil {
 		return err
 	}
-	return p.Write(req)
+	return p.Below(req.a.basePath).Write(req)
 }
 
 // language returns the languages that the customer's browser asks for.

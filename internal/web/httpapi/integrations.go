@@ -42,7 +42,7 @@ func (a *api) putIntegration(req *request) error {
 	status := http.StatusOK
 	if created {
 		status = http.StatusCreated
-		req.Header().Set("Location", "/v1/integrations/"+url.PathEscape(id))
+		req.setLocation("/v1/integrations/" + url.PathEscape(id))
 	}
 	return req.integration(status, in)
 }

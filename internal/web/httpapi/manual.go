@@ -27,7 +27,7 @@ func (a *api) manualPage(req *request) error {
 		// The page's relative links work only from its own address. The content is sent too, for
 		// programs that follow no redirects.
 		status = http.StatusMovedPermanently
-		req.Header().Set("Location", "/docs/"+found)
+		req.setLocation("/docs/" + found)
 	}
 	req.sendManual(status, manualTypes[path.Ext(name)], content)
 	return nil
@@ -59,7 +59,8 @@ func (a *api) manualIndex(req *request) error {
 	if err != nil {
 		return err
 	}
-	req.sendManual(http.StatusOK, "text/plain; charset=utf-8", []byte(llmsText(string(index))))
+	text := strings.ReplaceAll(llmsText(string(index)), "](/", "]("+a.basePath+"/")
+	req.sendManual(http.StatusOK, "text/plain; charset=utf-8", []byte(text))
 	return nil
 }
 

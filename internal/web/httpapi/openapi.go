@@ -1,6 +1,8 @@
 package httpapi
 
 import (
+	"bytes"
+	"cmp"
 	_ "embed"
 	"net/http"
 )
@@ -16,6 +18,7 @@ func (a *api) openAPI(req *request) error {
 	h.Set("Content-Type", "application/json")
 	h.Set("Cache-Control", "no-cache")
 	req.WriteHeader(http.StatusOK)
-	_, _ = req.Write(openAPIDocument)
+	server := `{"url": "` + cmp.Or(a.basePath, "/") + `"}`
+	_, _ = req.Write(bytes.Replace(openAPIDocument, []byte(`{"url": "/"}`), []byte(server), 1))
 	return nil
 }

@@ -64,7 +64,7 @@ func (a *api) putProvider(req *request) error {
 	status := http.StatusOK
 	if created {
 		status = http.StatusCreated
-		req.Header().Set("Location", "/v1/providers/"+id)
+		req.setLocation("/v1/providers/" + id)
 	}
 	return req.json(status, providerOf(p))
 }

@@ -3,7 +3,6 @@ package httpapi
 import (
 	"io"
 	"net/http"
-	"net/url"
 	"strings"
 	"time"
 
@@ -21,7 +20,7 @@ func (a *api) forward(req *request) error {
 	w, r, done := req.withoutDeadlines()
 	defer done()
 	account, path := splitAPIPath(r.URL.EscapedPath())
-	call := proxy.Call{Key: req.key, Ref: ref, Path: path, ProxyBaseURL: a.addressFor(r) + strings.TrimSuffix(account, "/")}
+	call := proxy.Call{Key: req.key, Ref: ref, Path: path, ProxyBaseURL: req.baseURL() + strings.TrimSuffix(account, "/")}
 	pass := func() error {
 		if err := req.checkScope(ref); err != nil {
 			return err
@@ -66,20 +65,6 @@ func splitAPIPath(path string) (account, rest string) {
 		return path, ""
 	}
 	return strings.TrimSuffix(path, parts[5]), parts[5]
-}
-
-// addressFor returns the address of grantd that the caller of a request uses, without a slash at
-// its end. A load balancer may have ended TLS.
-func (a *api) addressFor(r *http.Request) string {
-	host, public := a.Proxies.Host(r), a.Connect.PublicURL()
-	secure := r.TLS != nil || strings.HasPrefix(r.Header.Get("X-Forwarded-Proto"), "https")
-	if u, err := url.Parse(public); err == nil && strings.EqualFold(u.Host, host) && (u.Scheme == "https" || !secure) {
-		return public // it may have a path
-	}
-	if secure {
-		return "https://" + host
-	}
-	return "http://" + host
 }
 
 // moveTimeout bounds each read from the caller and each write to it. A proxied request may

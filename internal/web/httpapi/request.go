@@ -31,7 +31,8 @@ type request struct {
 	// labels are those of the accounts that a session newly connects.
 	labels map[string]string
 
-	caller func() (*access.Key, bool) // see serveFor
+	caller      func() (*access.Key, bool) // see serveFor
+	hadBasePath bool                       // it has been cut from the path of r
 
 	span   trace.Span // nil: the request is not traced
 	route  *route     // nil: no path matched
@@ -76,7 +77,8 @@ func (a *api) ServeHTTP(w http.ResponseWriter, r *http.Request) { a.serveFor(nil
 // itself must have a key.
 func (a *api) serveFor(caller func() (*access.Key, bool), w http.ResponseWriter, r *http.Request) {
 	start := time.Now()
-	req := &request{ResponseWriter: w, a: a, r: r, caller: caller}
+	r, hadBasePath := a.cutBasePath(r)
+	req := &request{ResponseWriter: w, a: a, r: r, caller: caller, hadBasePath: hadBasePath}
 	req.id[0] = requestIDOf(r.Header.Get(headerRequestID))
 	w.Header()[headerRequestID] = req.id[:]
 	req.ctx.id = req.id[0]

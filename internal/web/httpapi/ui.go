@@ -14,7 +14,7 @@ import (
 func (a *api) newDashboard() *dashboard.Dashboard {
 	return dashboard.New(dashboard.Config{
 		API: a.serveFor, Keys: a.Registry, Batches: a.Batches, Sealer: a.Cursors.Sealer, Current: a.KeysCurrent, PublicURL: a.Connect.PublicURL, Logger: a.log,
-		People: a.SignIn, SignedIn: a.auditSignIn, Installation: a.Registry.InstallationName,
+		People: a.SignIn, SignedIn: a.auditSignIn, Installation: a.Registry.InstallationName, BasePath: a.basePath,
 	})
 }
 
@@ -37,7 +37,7 @@ func (a *api) toPages(req *request) error {
 
 // toDashboard redirects browsers from / to the dashboard.
 func (a *api) toDashboard(req *request) error {
-	req.Header().Set("Location", "/ui/")
+	req.setLocation("/ui/")
 	req.WriteHeader(http.StatusSeeOther)
 	return nil
 }

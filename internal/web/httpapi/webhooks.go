@@ -114,7 +114,7 @@ func (a *api) putWebhook(req *request) error {
 	if spec.Tenant != "" {
 		location += "?tenant=" + url.QueryEscape(spec.Tenant)
 	}
-	req.Header().Set("Location", location)
+	req.setLocation(location)
 	out.Secret = wire.Secret(given.Reveal())
 	return req.json(http.StatusCreated, out)
 }

@@ -1,5 +1,8 @@
 // Comfort for the pages, which work without this script, too.
 
+// The path of the dashboard, such as /ui/ or /grants/ui/.
+const home = new URL('.', import.meta.url).pathname
+
 // Buttons that copy the text of a field.
 for (const button of document.querySelectorAll('[data-copy]')) {
   button.addEventListener('click', async () => {
@@ -73,7 +76,7 @@ const local = new Intl.DateTimeFormat(undefined, { dateStyle: 'short', timeStyle
 for (const time of document.querySelectorAll('time')) time.title = local.format(new Date(time.dateTime))
 
 // expired reports whether the page that came instead of ours asks the person to sign in.
-const expired = (page) => page.querySelector('form[action="/ui/signin"]') !== null
+const expired = (page) => page.querySelector('form[action$="/ui/signin"]') !== null
 const load = async () => {
   const response = await fetch(location.href, { signal: AbortSignal.timeout(10_000) })
   return Object.assign(new DOMParser().parseFromString(await response.text(), 'text/html'), { ok: response.ok })
@@ -101,7 +104,7 @@ if (events?.dataset.stream) {
     const ids = [...new Set(newest.map(({ data }) => data.tenant).filter((id) => id && !tenants.has(id)))].slice(0, 50)
     if (ids.length === 0) return
     for (const id of ids) tenants.set(id, '')
-    const found = await fetch('/ui/events/tenants?' + new URLSearchParams({ ids })).then((r) => r.json()).catch(() => null)
+    const found = await fetch(home + 'events/tenants?' + new URLSearchParams({ ids })).then((r) => r.json()).catch(() => null)
     for (const [id, name] of Object.entries(found ?? {})) tenants.set(id, name)
     draw()
   }
@@ -110,7 +113,7 @@ if (events?.dataset.stream) {
     const id = account.slice(tenant.length + 1)
     const name = customer ? `${customer} · ${own && own !== customer ? own : id}` : own ?? account
     const a = document.createElement('a')
-    a.href = '/ui/accounts/' + account.split('/').map(encodeURIComponent).join('/')
+    a.href = home + 'accounts/' + account.split('/').map(encodeURIComponent).join('/')
     a.append(Object.assign(document.createElement('bdi'), { textContent: name }))
     return name === account ? [a] : [a, ' ', Object.assign(document.createElement('span'), { className: 'soft', textContent: account })]
   }

@@ -3,7 +3,7 @@
 const field = document.querySelector('input[name=zone]')
 if (field && !field.value) {
   field.value = -new Date().getTimezoneOffset()
-  for (const link of document.querySelectorAll('main a[href^="/ui/audit"]')) {
+  for (const link of document.querySelectorAll('main a[href*="/ui/audit"]')) {
     const url = new URL(link.href)
     url.searchParams.set('zone', field.value)
     link.href = url
