@@ -16,6 +16,7 @@ import (
 	"github.com/grantd/grantd/cluster/link/issue"
 	"github.com/grantd/grantd/internal/time/retry"
 	"github.com/grantd/grantd/tests/authserver"
+	"github.com/grantd/grantd/tests/balancer"
 	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/tests/rig"
 	"github.com/grantd/grantd/wire"
@@ -57,16 +58,13 @@ func TestNginxBalancesNodes(t *testing.T) {
 		t.Errorf("a server with a foreign certificate got %s %s", r.Method, r.URL)
 	})
 
-	sample, err := os.ReadFile("../../deploy/balancer/nginx.conf")
-	rig.MustDo(t, err)
-	balancer := process.FreeAddr(t)
-	startNginx(t, strings.NewReplacer("n1:8420", node, "n2:8420", stranger.Listener.Addr().String(), "n3:8420", process.FreeAddr(t), "listen 443", "listen "+balancer,
-		"/etc/nginx/grants.pem", cert, "/etc/nginx/grants-key.pem", key, "/etc/nginx/nodes-ca.pem", write("ca.pem", ca)).Replace(string(sample)))
-	awaitListener(t, balancer)
+	front := process.FreeAddr(t)
+	balancer.StartNginx(t, front, balancer.Shipped(t, "nginx.conf", "n1:8420", node, "n2:8420", stranger.Listener.Addr().String(), "n3:8420", process.FreeAddr(t), "listen 443", "listen "+front,
+		"/etc/nginx/grants.pem", cert, "/etc/nginx/grants-key.pem", key, "/etc/nginx/nodes-ca.pem", write("ca.pem", ca)))
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM(ca)
 	g.HTTP = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots, ServerName: publicName}}, Timeout: time.Minute}
-	g.URL = "https://" + balancer
+	g.URL = "https://" + front
 
 	for _, path := range []string{"/metrics", "/%6detrics"} {
 		if err := g.Call(t.Context(), http.MethodGet, path, nil, nil); err == nil {
@@ -107,6 +105,6 @@ func TestNginxBalancesNodes(t *testing.T) {
 		t.Error("an answer without a node")
 	}
 	g.MustStart()
-	g.URL = "https://" + balancer
+	g.URL = "https://" + front
 	g.Must(http.MethodGet, "/v1/accounts/acme/a1/token", nil, nil)
 }

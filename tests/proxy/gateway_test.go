@@ -2,18 +2,16 @@ package proxy
 
 import (
 	"fmt"
-	"net"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/grantd/grantd/tests/authserver"
 	"github.com/grantd/grantd/wire"
 
+	"github.com/grantd/grantd/tests/balancer"
 	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/tests/rig"
 )
@@ -37,33 +35,8 @@ func gateway(p *rig.Proxied, roots string, apis ...string) []string {
 			"https://api.example.com/", api, "http://127.0.0.1:8420", p.URL, "/etc/ssl/certs/ca-certificates.crt", roots,
 		).Replace(sample))
 	}
-	startNginx(p.T, fmt.Sprintf(`map "" $grantd_key { default "%s"; } %s`, p.Key, &servers))
-	awaitListener(p.T, addrs[0])
+	balancer.StartNginx(p.T, addrs[0], fmt.Sprintf(`map "" $grantd_key { default "%s"; } %s`, p.Key, &servers))
 	return addrs
-}
-
-// startNginx runs nginx until t ends. config is the section http.
-func startNginx(t *testing.T, config string) {
-	t.Helper()
-	nginx, dir := process.Need(t, "nginx"), t.TempDir()
-	config = `daemon off; master_process off; pid nginx.pid; error_log stderr;
-events {}
-http {
-	access_log off; client_body_temp_path body; proxy_temp_path proxy; fastcgi_temp_path f; uwsgi_temp_path u; scgi_temp_path s;
-	` + config + `
-}`
-	rig.MustDo(t, os.WriteFile(filepath.Join(dir, "nginx.conf"), []byte(config), 0o600))
-	cmd := exec.CommandContext(t.Context(), nginx, "-p", dir, "-c", "nginx.conf")
-	var log strings.Builder
-	cmd.Stderr = &log
-	rig.MustDo(t, cmd.Start())
-	t.Cleanup(func() {
-		_ = cmd.Process.Kill()
-		_ = cmd.Wait()
-		if t.Failed() {
-			t.Log(log.String())
-		}
-	})
 }
 
 func TestGatewayAddsTheCredential(t *testing.T) {
@@ -100,19 +73,4 @@ func TestGatewayAddsTheCredential(t *testing.T) {
 	rig.MustDo(t, p.Stop())
 	ask("GET", addrs[0], "contacts", 503, "")
 	p.MustStart()
-}
-
-// awaitListener waits until a program listens at an address.
-func awaitListener(t *testing.T, addr string) {
-	t.Helper()
-	for end := time.Now().Add(rig.StartTimeout); ; {
-		conn, err := net.DialTimeout("tcp", addr, time.Second)
-		if err == nil {
-			_ = conn.Close()
-			return
-		}
-		if time.Now().After(end) {
-			t.Fatal(err)
-		}
-	}
 }

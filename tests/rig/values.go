@@ -2,6 +2,7 @@ package rig
 
 import (
 	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/grantd/grantd/internal/model"
@@ -26,3 +27,11 @@ func MustDo(t *testing.T, err error) {
 }
 
 func Secret(s string) model.Secret { return model.NewSecret(s) }
+
+// TempFile writes a file in a folder of its own, and returns its path.
+func TempFile(t *testing.T, text string) string {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "file")
+	MustDo(t, os.WriteFile(path, []byte(text), 0o600))
+	return path
+}
