@@ -33,6 +33,11 @@ config: {}
 env: []
 envFrom: []
 
+outgoingProxy:
+  # A secret whose key url has the forward proxy, such as http://USER:PASSWORD@proxy.example.com:3128.
+  # A proxy without a password can also go into config.outgoing.proxy.
+  secretName: ""
+
 tls:
   # A secret of the type kubernetes.io/tls, with which the nodes speak HTTPS to callers. Empty: plain HTTP.
   secretName: ""

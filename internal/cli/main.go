@@ -12,16 +12,21 @@
 package cli
 
 import (
+	"net/http"
 	"os"
 
 	"golang.org/x/term"
+
+	"github.com/grantd/grantd/internal/outgoing"
 )
 
 // Main runs the command of the process, and then ends the process.
 func Main() {
+	outgoing.NameProxyRefusals(http.DefaultTransport.(*http.Transport))
 	signals := new(stopSignals)
 	code := run(signals.notify(), os.Args[1:], Env{
 		signals:        signals,
+		setenv:         os.Setenv,
 		Program:        program(),
 		Stdin:          os.Stdin,
 		Stdout:         os.Stdout,

@@ -37,7 +37,8 @@ type Env struct {
 	// if StdinTerminal is set.
 	ReadPassword func() (string, error)
 
-	signals *stopSignals // nil if the command does not own its process
+	signals *stopSignals                   // nil if the command does not own its process
+	setenv  func(name, value string) error // changes the process's environment; nil like signals
 }
 
 // getenv returns the value of an environment variable, or "" if it is not set.

@@ -66,6 +66,9 @@ func serve(ctx context.Context, in *input, o serveFlags, start nodeStarter) erro
 	if err != nil {
 		return err
 	}
+	if err := in.useProxy(c.Outgoing); err != nil {
+		return err
+	}
 	otherStores, err := c.CheckDataDir()
 	if err != nil {
 		return err

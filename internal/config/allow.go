@@ -81,17 +81,3 @@ func isHost(s string) bool {
 	}
 	return letter
 }
-
-// Allowed parses the list. It returns an error for entries that [Config.Validate]
-// refuses.
-func (o Outgoing) Allowed() ([]Allow, error) {
-	list := make([]Allow, 0, len(o.Allow))
-	for _, entry := range o.Allow {
-		a, err := ParseAllow(entry)
-		if err != nil {
-			return nil, fmt.Errorf("outgoing.allow: %w", err)
-		}
-		list = append(list, a)
-	}
-	return list, nil
-}

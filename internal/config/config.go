@@ -191,13 +191,6 @@ type Refresh struct {
 	RefreshTokenWarning    time.Duration
 }
 
-// Outgoing limits the addresses for requests to providers and messages to webhooks.
-// Private, loopback and link-local addresses are refused unless they are listed here.
-type Outgoing struct {
-	// Allow lists exceptions; see [ParseAllow].
-	Allow []string
-}
-
 // Proxy bounds the requests to providers' APIs that one account has under way on this
 // node.
 type Proxy struct {

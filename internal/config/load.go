@@ -8,6 +8,7 @@ import (
 	"os"
 
 	"github.com/grantd/grantd/internal/input/textfile"
+	"github.com/grantd/grantd/internal/outgoing"
 )
 
 // maxFile bounds the size of a configuration file, so that a wrong path, for example to
@@ -44,6 +45,7 @@ func parse(name string, data []byte, environ, known []string, adjust func(*Confi
 		r.document(text)
 	}
 	warnings := r.environment(environ, known)
+	c.Outgoing.Variables = outgoing.ReadVariables(environ)
 	warnings = append(warnings, adjust(&c)...)
 	c = c.Complete()
 	problems := r.problems
@@ -68,6 +70,7 @@ func parse(name string, data []byte, environ, known []string, adjust func(*Confi
 func (c Config) WithEnviron(environ, known []string) (Config, []string, error) {
 	r := newReader("", &c)
 	warnings := r.environment(environ, known)
+	c.Outgoing.Variables = outgoing.ReadVariables(environ)
 	return c, warnings, r.problems.orNil()
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/input/clean"
+	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/duration"
 )
 
@@ -16,7 +17,7 @@ import (
 // description.
 type key struct {
 	path  string // "http.tls.cert"
-	value any    // into a Config: *int, *float64, *bool, *time.Duration, *[]string, or one of the kinds below
+	value any    // into a Config: *int, *float64, *bool, *time.Duration, *[]string, *model.Secret, or one of the kinds below
 	// usual is the default, and bounds are the least and the most, as in "1s to 7d"; empty: there
 	// is none.
 	usual, bounds string
@@ -129,6 +130,8 @@ func (c *Config) keys() []key {
 		{"refresh.refresh_token_warning", &c.Refresh.RefreshTokenWarning, "7d", "1s to 365d", "An account's history shows a warning when its refresh token has less than this time left."},
 
 		{"outgoing.allow", &c.Outgoing.Allow, "", "", "The private addresses to which grantd may connect. Each is a network in CIDR notation, or an IP address or host name with an optional port."},
+		{"outgoing.proxy", &c.Outgoing.Proxy, "", "", "The forward proxy for all connections that leave the cluster, such as http://USER:PASSWORD@proxy.example.com:3128, or off for direct connections. If empty, the variables HTTPS_PROXY and HTTP_PROXY apply."},
+		{"outgoing.no_proxy", &c.Outgoing.NoProxy, "", "", "The hosts that grantd reaches without the forward proxy. Each is a domain, which includes its subdomains, an IP address, or a network in CIDR notation. If empty, the variable NO_PROXY applies."},
 
 		{"proxy.max_requests", &c.Proxy.MaxRequests, "256", "1 to 1048576", "How many requests this node proxies for one account at the same time."},
 		{"proxy.max_bytes", (*size)(&c.Proxy.MaxBytes), "1GiB", "1 to 1024TiB", "The limit on the total size of the request bodies that this node proxies for one account at the same time. A single request may exceed the limit if no other request for the account is under way."},
@@ -171,6 +174,8 @@ func (k key) set(value string) error {
 		*v = word(clean.Word(value))
 	case *text:
 		*v = text(value)
+	case *model.Secret:
+		*v = model.NewSecret(value)
 	case *size:
 		n, err := clean.Size(value)
 		if err != nil {
@@ -250,6 +255,10 @@ func (k key) String() string {
 		return strconv.FormatFloat(*v, 'g', -1, 64)
 	case *time.Duration:
 		return trimZeroUnits(v.String())
+	case *model.Secret:
+		if v.IsZero() {
+			return `""`
+		}
 	}
 	if s := fmt.Sprint(reflect.ValueOf(k.value).Elem()); s != "" {
 		return s
@@ -261,11 +270,18 @@ func (k key) String() string {
 func (c Config) Changed(next Config) (keys []string) {
 	others := next.keys()
 	for i, k := range c.keys() {
-		if k.String() != others[i].String() {
+		if !k.equal(others[i]) {
 			keys = append(keys, k.path)
 		}
 	}
 	return keys
+}
+
+func (k key) equal(other key) bool {
+	if secret, ok := k.value.(*model.Secret); ok {
+		return secret.Equal(*other.value.(*model.Secret))
+	}
+	return k.String() == other.String()
 }
 
 // trimZeroUnits turns "2m0s" into "2m" and "1h0m0s" into "1h".

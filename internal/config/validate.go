@@ -46,11 +46,7 @@ func (c Config) check() Problems {
 	k.oneOf("log.level", c.Log.Level, "debug", "info", "warn", "error")
 	k.oneOf("log.format", c.Log.Format, "text", "json")
 	k.refresh(c.Refresh)
-	for _, entry := range c.Outgoing.Allow {
-		if _, err := ParseAllow(entry); err != nil {
-			k.bad("outgoing.allow", "%v", err)
-		}
-	}
+	k.outgoing(c.Outgoing)
 	if c.Audit.Keep > 0 && c.Audit.Keep < time.Hour {
 		k.bad("audit.keep", "%v is less than 1h; write 0 to record nothing", c.Audit.Keep)
 	}

@@ -151,7 +151,7 @@ func TestParseAllow(t *testing.T) {
 			t.Errorf("%q: got %+v, %v; want %+v", s, got, err, want)
 		}
 	}
-	if _, err := (Outgoing{Allow: []string{"ok.example", "*"}}).Allowed(); err == nil {
+	if _, err := (Outgoing{Allow: []string{"ok.example", "*"}}).Options(); err == nil {
 		t.Error("a bad list was parsed")
 	}
 }

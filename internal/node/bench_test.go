@@ -29,8 +29,8 @@ import (
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/envelope"
 	"github.com/grantd/grantd/internal/audit"
-	"github.com/grantd/grantd/internal/config"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/outgoing"
 	"github.com/grantd/grantd/internal/registry"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/internal/web/httpapi"
@@ -446,7 +446,7 @@ func BenchmarkRefresh512OverHTTP(b *testing.B) {
 	go func() { defer close(served); _ = server.Serve(ln) }()
 	b.Cleanup(func() { _ = server.Close(); <-served; provider.Close() })
 	tokenURL := "http://" + ln.Addr().String() + "/token"
-	transport := transport([]config.Allow{{Prefix: netip.MustParsePrefix("127.0.0.1/32")}}, 1024)
+	transport := transport(outgoing.Options{Allow: []outgoing.Exception{{Prefix: netip.MustParsePrefix("127.0.0.1/32")}}}, 1024)
 	b.Cleanup(transport.CloseIdleConnections)
 	x := startBench(b, tokenURL, transport)
 	x.provider.Close()

@@ -51,6 +51,7 @@ type Options struct {
 type Node struct {
 	running        lifecycle
 	core           *Core
+	outgoing       outgoing.Options
 	proxy          *proxy.Proxy
 	gateway        *mcpgateway.Gateway
 	signIn         signin.Client
@@ -124,6 +125,10 @@ func newStartingNode(ln net.Listener, c config.HTTP, log *slog.Logger) *Node {
 // start starts the parts behind the API.
 func (n *Node) start(ctx context.Context, o Options) error {
 	var err error
+	if n.outgoing, err = o.Config.Outgoing.Options(); err != nil {
+		return err
+	}
+	o.Logger.Info("outgoing connections", "route", n.outgoing.Proxy.String())
 	if n.traces, err = openTraces(ctx, o); err != nil {
 		return fmt.Errorf("traces: %w", err)
 	}
@@ -144,12 +149,8 @@ func (n *Node) start(ctx context.Context, o Options) error {
 	if err := n.configureSignIn(o.Config); err != nil {
 		return err
 	}
-	allow, err := o.Config.Outgoing.Allowed()
-	if err != nil {
-		return err
-	}
 	n.proxy = proxy.New(proxy.Config{
-		Accounts: core.Accounts(), Integrations: core.Registry, Grants: core.grants, Outgoing: outgoingOptions(allow), Limits: proxyLimits(o.Config.Proxy),
+		Accounts: core.Accounts(), Integrations: core.Registry, Grants: core.grants, Outgoing: n.outgoing, Limits: proxyLimits(o.Config.Proxy),
 		OnResponse: core.metrics.Answered, OnAreaUsed: core.Usage.Note, OnCredentialAccepted: core.Actors.NoteUse,
 	})
 	n.gateway = core.newGateway(n.proxy, o.Version)
@@ -202,10 +203,6 @@ func (n *Node) openCore(ctx context.Context, o Options, store *bucket.Store) (*C
 	if err != nil {
 		return nil, err
 	}
-	allow, err := c.Outgoing.Allowed()
-	if err != nil {
-		return nil, err
-	}
 	hook, err := failpoint()
 	if err != nil {
 		return nil, err
@@ -222,7 +219,7 @@ func (n *Node) openCore(ctx context.Context, o Options, store *bucket.Store) (*C
 		OnWait: func(why string) { n.setHandler(httpapi.Starting(o.Logger, cmp.Or(why, waitsForNodes))) },
 		Name:   c.Node.Name, Dir: storeDir(c), Shards: c.Cluster.Shards, KEK: kek, Policy: policy(c.Refresh), CatalogDir: c.Catalog.Dir,
 		FS: faultyDisk(), Rotation: rotationPolicy(),
-		Transport: transport(allow, c.Refresh.Concurrency), WebhookTransport: transport(allow, webhookConns), CheckWebhookURL: outgoingOptions(allow).Reach,
+		Transport: transport(n.outgoing, c.Refresh.Concurrency), WebhookTransport: transport(n.outgoing, webhookConns), CheckWebhookURL: n.outgoing.Reach,
 		EmitRefreshEvents: c.Events.Refreshed, Logger: o.Logger, Tracer: n.traces.Tracer(), Failpoint: hook,
 		Rates: access.NewRates(c.Limits.KeyRequests, c.Limits.TenantRequests), KeepAudit: c.Audit.Keep, httpCert: n.cert, Bucket: store, DirID: fencing.DirID(c.Node.DataDir),
 	})
@@ -232,21 +229,10 @@ func (n *Node) openCore(ctx context.Context, o Options, store *bucket.Store) (*C
 // under way, so that no attempt waits for another.
 const webhookConns = 1024
 
-// transport returns a transport that reaches public addresses and those that the configuration
-// allows. It has a connection for each request that may be in flight to one host.
-func transport(allow []config.Allow, concurrency int) *http.Transport {
-	o := outgoingOptions(allow)
+// transport returns a transport with a connection for each request that may be in flight to one host.
+func transport(o outgoing.Options, concurrency int) *outgoing.Transport {
 	o.ConnsPerHost = concurrency
 	return outgoing.NewTransport(o)
-}
-
-// outgoingOptions returns which addresses requests to the outside may reach.
-func outgoingOptions(allow []config.Allow) outgoing.Options {
-	exceptions := make([]outgoing.Exception, len(allow))
-	for i, a := range allow {
-		exceptions[i] = outgoing.Exception(a)
-	}
-	return outgoing.Options{Allow: exceptions}
 }
 
 func proxyLimits(c config.Proxy) proxy.Limits {

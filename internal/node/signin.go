@@ -4,6 +4,7 @@ import (
 	"net/url"
 
 	"github.com/grantd/grantd/internal/config"
+	"github.com/grantd/grantd/internal/outgoing"
 	"github.com/grantd/grantd/internal/web/dashboard"
 	"github.com/grantd/grantd/internal/web/signin"
 )
@@ -15,7 +16,7 @@ const issuerConns = 16
 // the issuer nor reads the client secret, so that neither can keep a role from being withdrawn.
 func (n *Node) configureSignIn(c config.Config) error {
 	s := c.SignIn
-	allow, err := c.Outgoing.Allowed()
+	options, err := c.Outgoing.Options()
 	if err != nil {
 		return err
 	}
@@ -23,10 +24,10 @@ func (n *Node) configureSignIn(c config.Config) error {
 	// would also open that address to integrations and webhooks.
 	if u, err := url.Parse(s.Issuer); err == nil {
 		if host, err := config.ParseAllow(u.Hostname()); err == nil {
-			allow = append(allow, host)
+			options.Allow = append(options.Allow, outgoing.Exception(host))
 		}
 	}
-	toIssuer := transport(allow, issuerConns)
+	toIssuer := transport(options, issuerConns)
 	toIssuer.DisableKeepAlives = true // sign-ins are rare, and nothing has to be closed when the settings change
 	n.signIn.Configure(signin.Settings{
 		Issuer: s.Issuer, Name: s.Name, ClientID: s.ClientID, ClientSecret: s.ClientSecret, RedirectURI: c.HTTP.Public(n.Addr()) + dashboard.CallbackPath,

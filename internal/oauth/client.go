@@ -62,7 +62,6 @@ type Client struct {
 	quiet          func() bool // may be nil
 	nonces         serverCache // of DPoP, by host
 	audiences      serverCache // of assertions, by end point
-	mtls           mtlsTransports
 	issuerMetadata metadataCache
 }
 

@@ -255,31 +255,11 @@ func TestEachClientComesWithItsOwnCertificate(t *testing.T) {
 	if g, err := c.ClientCredentials(t.Context(), signed, nil); err != nil || g.AccessToken.Reveal() != "for-nobody-at-token" {
 		t.Errorf("%q, %v", g.AccessToken.Reveal(), err)
 	}
-	if len(c.mtls.of) != 2 {
-		t.Errorf("%d transports for two clients", len(c.mtls.of))
-	}
 }
 
-func TestTransportsOfClientsAreBounded(t *testing.T) {
-	c := New(outgoing.NewTransport(outgoing.Options{}), Options{})
+func TestATransportWithoutCertificatesIsNotUsedForMutualTLS(t *testing.T) {
 	reg := registration("https://p.example")
 	reg.Provider.TokenAuthMethod = catalog.TLSClientAuth
-	var first http.RoundTripper
-	for i := range maxMTLSTransports + 3 {
-		rt, failure := c.transport(withCertificate(t, reg, fmt.Sprint(i)))
-		if failure != nil {
-			t.Fatal(failure)
-		}
-		if i == 0 {
-			first = rt
-		}
-		if rt == c.rt || i > 0 && rt == first {
-			t.Fatal("two clients share a transport")
-		}
-	}
-	if len(c.mtls.of) != maxMTLSTransports || len(c.mtls.old) != maxMTLSTransports {
-		t.Errorf("%d and %d are kept, want %d", len(c.mtls.of), len(c.mtls.old), maxMTLSTransports)
-	}
 	if _, failure := New(answering(200, "", nil), Options{}).transport(withCertificate(t, reg, "x")); failure == nil || failure.Code != "no_mutual_tls" {
 		t.Errorf("%v", failure)
 	}

@@ -1,18 +1,13 @@
-// Package outgoing connects to addresses that users may configure: to public ones, and to those
-// that the operator allows. address.go says which these are.
 package outgoing
 
 import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
-	"fmt"
 	"net"
 	"net/http"
 	"net/netip"
 	"net/url"
-	"strconv"
-	"syscall"
 	"time"
 )
 
@@ -29,11 +24,13 @@ const (
 type Options struct {
 	// Allow lists exceptions from the rule that only public addresses are reached.
 	Allow []Exception
+	// Proxy says which requests go through a forward proxy.
+	Proxy Proxy
 	// RootCAs verify servers; nil: the system's.
 	RootCAs *x509.CertPool
 	// Resolver resolves host names; nil: the system's.
 	Resolver *net.Resolver
-	// DialTimeout bounds name resolution and connecting, TLSTimeout the handshake.
+	// DialTimeout bounds name resolution and connecting, also through a proxy, and TLSTimeout the handshake.
 	DialTimeout, TLSTimeout time.Duration
 	// IdleTimeout is how long an unused connection is kept. A server that closes
 	// one in the moment in which a request is written leaves it unknown whether
@@ -44,19 +41,32 @@ type Options struct {
 	ConnsPerHost int
 }
 
-// NewTransport returns a transport for requests to addresses that users may configure. It
-// checks the resolved address when it dials, so a name cannot lead to a private, loopback
-// or link-local address, even if it resolves differently each time. It uses no proxy, TLS
-// 1.2 or newer, and only HTTP/1.1; flight in package oauth says why. Close it with CloseIdleConnections.
-func NewTransport(o Options) *http.Transport {
-	d := dialer{allow: allowlist(o.Allow), resolver: o.Resolver, timeout: orDefault(o.DialTimeout, DefaultDialTimeout)}
+// maxHeaderBytes bounds the head of an answer.
+const maxHeaderBytes = 64 << 10
+
+// Transport carries requests to addresses that users may configure. The fields of the embedded
+// transport may be adjusted before the first request.
+type Transport struct {
+	*http.Transport
+	proxy    Proxy
+	dialer   *dialer
+	variants variants
+}
+
+// NewTransport returns a transport that checks the resolved address when it dials. So without a
+// proxy, a name cannot lead to a private, loopback or link-local address, even if it resolves
+// differently each time. It uses TLS 1.2 or newer, and only HTTP/1.1; requestTracker in package
+// oauth says why. Close it with CloseIdleConnections.
+func NewTransport(o Options) *Transport {
+	d := newDialer(o)
 	conns := o.ConnsPerHost
 	if conns <= 0 {
 		conns = DefaultConnsPerHost
 	}
 	var protocols http.Protocols
 	protocols.SetHTTP1(true)
-	return &http.Transport{
+	return &Transport{proxy: o.Proxy, dialer: d, Transport: &http.Transport{
+		Proxy:                  forwardingProxy,
 		DialContext:            d.dial,
 		TLSClientConfig:        &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: o.RootCAs},
 		TLSHandshakeTimeout:    orDefault(o.TLSTimeout, DefaultTLSTimeout),
@@ -64,34 +74,67 @@ func NewTransport(o Options) *http.Transport {
 		MaxConnsPerHost:        conns,
 		MaxIdleConnsPerHost:    conns,
 		MaxIdleConns:           4 * conns,
-		MaxResponseHeaderBytes: 64 << 10,
+		MaxResponseHeaderBytes: maxHeaderBytes,
 		DisableCompression:     true, // so that the bound of a body is the bound of what is read
 		Protocols:              &protocols,
-	}
+	}}
 }
 
-// Reach returns ErrRefused if a transport with these options would refuse all
-// addresses that the host of a URL has now. It connects to nothing. A later dial may find
+// RoundTrip implements http.RoundTripper.
+func (t *Transport) RoundTrip(req *http.Request) (*http.Response, error) {
+	via := t.proxy.via(req.URL)
+	if via == nil {
+		return t.Transport.RoundTrip(req)
+	}
+	r := route{via: via, forwarded: req.URL.Scheme == "http" && !isSOCKS(via)}
+	req = req.WithContext(context.WithValue(req.Context(), routeKey{}, r))
+	if r.forwarded {
+		return t.forward(req)
+	}
+	return t.Transport.RoundTrip(req)
+}
+
+// forward sends a plain HTTP request to the proxy. Requests for all hosts share the connections to
+// the proxy, so the dialer cannot check their addresses.
+func (t *Transport) forward(req *http.Request) (*http.Response, error) {
+	if err := t.dialer.checkProxied(req.Context(), addressOf(req.URL)); err != nil {
+		if req.Body != nil {
+			_ = req.Body.Close()
+		}
+		return nil, err
+	}
+	req.Host = "" // net/http would ask the proxy for this host in place of the one that was checked.
+	res, err := t.Transport.RoundTrip(req)
+	if err != nil {
+		return nil, err
+	}
+	if err := forwardingRefusal(res); err != nil {
+		_ = res.Body.Close()
+		return nil, err
+	}
+	return res, nil
+}
+
+// Reach returns ErrRefused if a transport with these options would refuse the host of a URL
+// now. It connects to nothing. A later dial may find
 // other addresses; a name that does not resolve yet is not an error.
 func (o Options) Reach(ctx context.Context, u *url.URL) error {
-	port := uint64(443)
-	if u.Scheme == "http" {
-		port = 80
+	d := newDialer(o)
+	address := addressOf(u)
+	if o.Proxy.via(u) != nil {
+		return d.checkProxied(ctx, address)
 	}
-	if given, err := strconv.ParseUint(u.Port(), 10, 16); err == nil {
-		port = given
+	host, port, err := splitAddress(address)
+	if err != nil {
+		return err
 	}
-	resolver := o.Resolver
-	if resolver == nil {
-		resolver = net.DefaultResolver
-	}
-	addrs, err := resolver.LookupNetIP(ctx, "ip", u.Hostname())
+	addrs, err := d.resolver.LookupNetIP(ctx, "ip", host)
 	if err != nil {
 		return nil
 	}
-	check := allowlist(o.Allow).checkOf(u.Hostname(), uint16(port))
+	check := d.allow.checkOf(host, port)
 	for _, addr := range addrs {
-		if err = check(netip.AddrPortFrom(addr, uint16(port))); err == nil {
+		if err = check(netip.AddrPortFrom(addr, port)); err == nil {
 			return nil
 		}
 	}
@@ -103,33 +146,4 @@ func orDefault(d, otherwise time.Duration) time.Duration {
 		return otherwise
 	}
 	return d
-}
-
-// dialer connects to addresses that are public or allowed.
-type dialer struct {
-	allow    allowlist
-	resolver *net.Resolver
-	timeout  time.Duration
-}
-
-func (d dialer) dial(ctx context.Context, network, address string) (net.Conn, error) {
-	host, text, err := net.SplitHostPort(address)
-	if err != nil {
-		return nil, fmt.Errorf("dial: %w", err)
-	}
-	port, err := strconv.ParseUint(text, 10, 16)
-	if err != nil {
-		return nil, fmt.Errorf("dial: port of %s: %w", host, err)
-	}
-	check := d.allow.checkOf(host, uint16(port))
-	nd := net.Dialer{Timeout: d.timeout, Resolver: d.resolver}
-	// Control is called with the resolved address, before the socket connects.
-	nd.Control = func(_, address string, _ syscall.RawConn) error {
-		at, err := netip.ParseAddrPort(address)
-		if err != nil {
-			return fmt.Errorf("%w: %w", ErrRefused, err)
-		}
-		return check(at)
-	}
-	return nd.DialContext(ctx, network, address)
 }

@@ -216,11 +216,3 @@ func TestReachSaysWhatADialWouldMeet(t *testing.T) {
 		}
 	}
 }
-
-func TestProxiesOfTheEnvironmentAreIgnored(t *testing.T) {
-	t.Setenv("HTTP_PROXY", "http://127.0.0.1:1")
-	t.Setenv("HTTPS_PROXY", "http://127.0.0.1:1")
-	if tr := NewTransport(Options{}); tr.Proxy != nil {
-		t.Error("the transport uses a proxy: the address would be the proxy's, and its check void")
-	}
-}

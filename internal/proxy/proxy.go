@@ -93,7 +93,7 @@ type Config struct {
 // Proxy forwards requests to the APIs of accounts. Its methods may be called concurrently.
 type Proxy struct {
 	Config
-	transport *http.Transport
+	transport *outgoing.Transport
 	reverse   *httputil.ReverseProxy
 	targets   targets
 	loads     loads
@@ -126,7 +126,7 @@ func New(c Config) *Proxy {
 
 // newTransport returns a transport that also speaks HTTP/2, and has no bound on
 // connections: a stream can hold one for hours.
-func newTransport(o outgoing.Options, l Limits) *http.Transport {
+func newTransport(o outgoing.Options, l Limits) *outgoing.Transport {
 	t := outgoing.NewTransport(o)
 	t.Protocols.SetHTTP2(true)
 	t.DialContext = dialSendConn(t.DialContext)

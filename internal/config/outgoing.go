@@ -1,0 +1,62 @@
+package config
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/outgoing"
+)
+
+// Outgoing configures the connections that leave the cluster.
+type Outgoing struct {
+	// Allow lists the private, loopback and link-local addresses that providers and webhooks may
+	// have; see [ParseAllow].
+	Allow []string
+	// Proxy and NoProxy override Variables; see [outgoing.NewProxy].
+	Proxy     model.Secret
+	NoProxy   []string
+	Variables outgoing.Variables
+}
+
+// Options returns the settings as package outgoing takes them. It returns an error for settings that
+// [Config.Validate] refuses.
+func (o Outgoing) Options() (outgoing.Options, error) {
+	proxy, err := outgoing.NewProxy(o.Proxy, o.NoProxy, o.Variables)
+	if err != nil {
+		return outgoing.Options{}, fmt.Errorf("outgoing.proxy: %w", err)
+	}
+	options := outgoing.Options{Proxy: proxy}
+	for _, entry := range o.Allow {
+		a, err := ParseAllow(entry)
+		if err != nil {
+			return outgoing.Options{}, fmt.Errorf("outgoing.allow: %w", err)
+		}
+		options.Allow = append(options.Allow, outgoing.Exception(a))
+	}
+	return options, nil
+}
+
+// ProxyFromEnviron returns the proxy's settings for commands that read no configuration file. ok is
+// false if the environment overrides none of the usual variables.
+func ProxyFromEnviron(environ []string) (o Outgoing, ok bool) {
+	c, _, _ := Config{}.WithEnviron(environ, nil) // Problems with other settings do not concern these commands.
+	o = c.Outgoing
+	o.Allow = nil
+	return o, !o.Proxy.IsZero() || len(o.NoProxy) > 0
+}
+
+func (k *checker) outgoing(o Outgoing) {
+	for _, entry := range o.Allow {
+		if _, err := ParseAllow(entry); err != nil {
+			k.bad("outgoing.allow", "%v", err)
+		}
+	}
+	if _, err := outgoing.NewProxy(o.Proxy, o.NoProxy, o.Variables); err != nil {
+		k.bad("outgoing.proxy", "%v", err)
+	}
+	if slices.ContainsFunc(o.NoProxy, func(entry string) bool { return strings.Contains(entry, "://") }) {
+		k.bad("outgoing.no_proxy", "has a URL; write only its host, such as sso.example.com")
+	}
+}

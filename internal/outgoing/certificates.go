@@ -1,0 +1,105 @@
+package outgoing
+
+import (
+	"crypto/sha256"
+	"crypto/tls"
+	"crypto/x509"
+	"net/http"
+	"sync"
+)
+
+// Certificates are what one integration adds to TLS. They apply to servers, never to a proxy.
+type Certificates struct {
+	// Authorities are certificates in PEM that are trusted beside the transport's own.
+	Authorities string
+	// Client is presented to servers that ask for a certificate. It may be nil.
+	Client *tls.Certificate
+}
+
+// fingerprint identifies a value of Certificates.
+type fingerprint struct {
+	authorities string
+	chain       [sha256.Size]byte
+}
+
+func (c Certificates) fingerprint() fingerprint {
+	f := fingerprint{authorities: c.Authorities}
+	if c.Client != nil {
+		hash := sha256.New()
+		for _, der := range c.Client.Certificate {
+			hash.Write(der)
+		}
+		hash.Sum(f.chain[:0])
+	}
+	return f
+}
+
+func (c Certificates) addTo(config *tls.Config) {
+	if c.Client != nil {
+		// By default, crypto/tls withholds a certificate whose authority the server does not name.
+		config.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return c.Client, nil }
+	}
+	if c.Authorities != "" {
+		config.RootCAs = copyRoots(config.RootCAs)
+		config.RootCAs.AppendCertsFromPEM([]byte(c.Authorities))
+	}
+}
+
+// copyRoots returns a copy of roots, or of the system's if roots is nil.
+func copyRoots(roots *x509.CertPool) *x509.CertPool {
+	if roots != nil {
+		return roots.Clone()
+	}
+	if system, err := x509.SystemCertPool(); err == nil {
+		return system
+	}
+	return x509.NewCertPool()
+}
+
+// maxVariants bounds the variants of a transport. Idle connections are kept only for seconds, so
+// little is lost when a variant is dropped to make room.
+const maxVariants = 256
+
+// variants are the copies of a transport for different certificates.
+type variants struct {
+	mu    sync.Mutex
+	all   map[fingerprint]*Transport
+	order []fingerprint // oldest first
+}
+
+// With returns a round tripper like t that uses c. Requests share a connection only if their
+// certificates are equal.
+func (t *Transport) With(c Certificates) http.RoundTripper {
+	if c == (Certificates{}) {
+		return t
+	}
+	key := c.fingerprint()
+	v := &t.variants
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if known, ok := v.all[key]; ok {
+		return known
+	}
+	if v.all == nil {
+		v.all = make(map[fingerprint]*Transport)
+	}
+	if len(v.order) == maxVariants {
+		delete(v.all, v.order[0]) // Its connections end by the idle timeout.
+		v.order = v.order[1:]
+	}
+	variant := &Transport{Transport: t.Clone(), proxy: t.proxy, dialer: t.dialer}
+	c.addTo(variant.TLSClientConfig)
+	v.all[key] = variant
+	v.order = append(v.order, key)
+	return variant
+}
+
+// CloseIdleConnections closes unused connections, including those made through [Transport.With].
+func (t *Transport) CloseIdleConnections() {
+	t.Transport.CloseIdleConnections()
+	t.variants.mu.Lock()
+	defer t.variants.mu.Unlock()
+	for _, variant := range t.variants.all {
+		variant.CloseIdleConnections()
+	}
+}

@@ -1,0 +1,146 @@
+package outgoing
+
+import (
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"slices"
+	"syscall"
+)
+
+// Hop is a step on the way to a server.
+type Hop int
+
+// The hops, in the order in which a request passes them.
+const (
+	HopName        Hop = iota + 1 // resolving the host's name
+	HopAddress                    // the rule against private addresses
+	HopProxy                      // the forward proxy
+	HopServer                     // connecting to the server directly
+	HopCertificate                // the TLS handshake with the server
+)
+
+// Diagnosis says why a request has no answer.
+type Diagnosis struct {
+	Hop Hop
+	// Text names the cause and what mends it. Tenants may read it, so it has no addresses and
+	// nothing that a server or proxy has sent.
+	Text string
+	// MaybeSent is set if the request may have reached the server all the same.
+	MaybeSent bool
+}
+
+// Diagnose explains an error of a round tripper. ok is false if the error does not show a hop, as
+// when a connection breaks. trust names the setting by which a private authority can be trusted.
+func Diagnose(err error, trust string) (d Diagnosis, ok bool) {
+	if p, ok := errors.AsType[*proxyError](err); ok {
+		return Diagnosis{Hop: HopProxy, Text: p.Error(), MaybeSent: p.maybeSent}, true
+	}
+	op, _ := errors.AsType[*net.OpError](err)
+	record, _ := errors.AsType[tls.RecordHeaderError](err)
+	switch {
+	case op != nil && op.Op == "proxyconnect": // from a library's transport
+		return Diagnose(&proxyError{cause: op.Err}, trust)
+	case errors.Is(err, ErrRefused):
+		d = Diagnosis{Hop: HopAddress, Text: "the host's address is private; an operator can allow it in outgoing.allow"}
+	case isOutOfFiles(err):
+		d = Diagnosis{Hop: HopServer, Text: outOfFiles}
+	case has[*net.DNSError](err):
+		d = Diagnosis{Hop: HopName, Text: "the host's name could not be resolved; check the name" + orSetProxy}
+	case has[*tls.CertificateVerificationError](err):
+		d = Diagnosis{Hop: HopCertificate, Text: "the server's certificate " + certificateFault(err, trust)}
+	case record.Conn != nil: // It is set only if the server's first bytes were not TLS.
+		d = Diagnosis{Hop: HopCertificate, Text: "the server does not speak TLS; check the scheme and port of its address"}
+	case op != nil && refusesClientCertificate(op):
+		d = Diagnosis{Hop: HopCertificate, Text: "the server demands a client certificate, and got none that it accepts"}
+		if trust == TrustIntegration {
+			d.Text += "; check the integration's client_certificate"
+		}
+	case op == nil || op.Op != "dial":
+		return Diagnosis{}, false
+	case errors.Is(err, syscall.ECONNREFUSED):
+		d = Diagnosis{Hop: HopServer, Text: "the connection was refused; check the server's address, and that it runs"}
+	default:
+		d = Diagnosis{Hop: HopServer, Text: "the host could not be reached; check its address and the firewall" + orSetProxy}
+	}
+	return d, true
+}
+
+// The settings by which a private authority can be trusted.
+const (
+	TrustNode        = "the file that the variable SSL_CERT_FILE names"
+	TrustIntegration = "the integration's ca_certificates"
+)
+
+const (
+	orSetProxy = ", or set outgoing.proxy if the network requires one"
+	outOfFiles = "this node has as many files open as it may; raise its limit (ulimit -n)"
+)
+
+func certificateFault(err error, trust string) string {
+	invalid, isInvalid := errors.AsType[x509.CertificateInvalidError](err)
+	switch {
+	case has[x509.HostnameError](err):
+		return "is for another host; check the address"
+	case isInvalid && invalid.Reason == x509.Expired:
+		return "has expired or is not yet valid; have it renewed, or check this machine's clock"
+	case isInvalid:
+		return "is not valid; have it replaced"
+	}
+	return "is not from a trusted authority; add a private authority to " + trust
+}
+
+// certificateAlerts end a handshake because of the client's certificate (RFC 8446 section 6.2).
+var certificateAlerts = []tls.AlertError{42, 43, 44, 45, 46, 48, 116}
+
+// refusesClientCertificate reports whether the server has sent such an alert. In TLS 1.3 the client
+// may have written its request by then, but the server has not accepted the connection.
+func refusesClientCertificate(op *net.OpError) bool {
+	// crypto/tls does not export the type of received alerts, so only their texts can be compared.
+	return op.Op == "remote error" && slices.ContainsFunc(certificateAlerts, func(a tls.AlertError) bool { return a.Error() == op.Err.Error() })
+}
+
+// proxyError is a failure at a forward proxy.
+type proxyError struct {
+	status    int   // of the proxy's answer, or 0
+	cause     error // why there was no answer
+	maybeSent bool
+}
+
+// Error returns a text as that of a [Diagnosis].
+func (e *proxyError) Error() string {
+	const setting = "outgoing.proxy or HTTPS_PROXY"
+	timeout, _ := errors.AsType[net.Error](e.cause)
+	switch {
+	case e.status == http.StatusProxyAuthRequired:
+		return "the outgoing proxy demands a valid user and password (407); check them in " + setting
+	case e.status >= http.StatusInternalServerError:
+		return fmt.Sprintf("the outgoing proxy could not reach the host (%d); see the proxy's log, or list the host in outgoing.no_proxy", e.status)
+	case e.status != 0:
+		return fmt.Sprintf("the outgoing proxy refuses the host (%d); have it allowed there, or list it in outgoing.no_proxy", e.status)
+	case isOutOfFiles(e.cause):
+		return outOfFiles
+	case has[*net.DNSError](e.cause):
+		return "the outgoing proxy's name could not be resolved; check " + setting
+	case has[*tls.CertificateVerificationError](e.cause):
+		return "the outgoing proxy's certificate " + certificateFault(e.cause, TrustNode)
+	case has[tls.RecordHeaderError](e.cause):
+		return "the outgoing proxy does not speak TLS; write http:// in " + setting
+	case timeout != nil && timeout.Timeout():
+		return "the outgoing proxy made no connection in time; see the proxy's log, and check " + setting
+	}
+	return "the connection through the outgoing proxy failed; check that the proxy runs, and " + setting
+}
+
+func isOutOfFiles(err error) bool {
+	return errors.Is(err, syscall.EMFILE) || errors.Is(err, syscall.ENFILE)
+}
+
+// has reports whether err is or wraps an error of type E.
+func has[E error](err error) bool {
+	var target E
+	return errors.As(err, &target)
+}

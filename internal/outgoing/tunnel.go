@@ -1,0 +1,143 @@
+package outgoing
+
+import (
+	"bufio"
+	"context"
+	"crypto/tls"
+	"encoding/base64"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"golang.org/x/net/proxy"
+)
+
+// route is the way of one request through a proxy. It reaches the dialer in the request's context.
+//
+// The dialer opens tunnels itself. net/http would use an integration's certificates for the proxy
+// too, and its errors do not tell the proxy's failures from the server's.
+type route struct {
+	via *url.URL
+	// forwarded is set if the proxy gets the request itself. Proxies seldom open tunnels for plain HTTP.
+	forwarded bool
+}
+
+type routeKey struct{}
+
+func isSOCKS(via *url.URL) bool { return strings.HasPrefix(via.Scheme, "socks") }
+
+// forwardingProxy is the Proxy function of an http.Transport.
+func forwardingProxy(req *http.Request) (*url.URL, error) {
+	r, _ := req.Context().Value(routeKey{}).(route)
+	if !r.forwarded {
+		return nil, nil
+	}
+	return &url.URL{Scheme: "http", User: r.via.User, Host: r.via.Host}, nil // The dialer adds TLS.
+}
+
+// dialRoute returns a tunnel to address, or a connection to the proxy if the request is forwarded.
+func (d *dialer) dialRoute(ctx context.Context, r route, address string) (net.Conn, error) {
+	ctx, cancel := context.WithTimeout(ctx, d.timeout)
+	defer cancel()
+	if r.forwarded {
+		return d.dialProxy(ctx, r.via)
+	}
+	if err := d.checkProxied(ctx, address); err != nil {
+		return nil, err
+	}
+	if isSOCKS(r.via) {
+		return d.dialSOCKS(ctx, r.via, address)
+	}
+	return d.dialTunnel(ctx, r.via, address)
+}
+
+// dialProxy connects to an HTTP proxy. The operator has chosen it, so its address may be private.
+func (d *dialer) dialProxy(ctx context.Context, via *url.URL) (net.Conn, error) {
+	tcp := &net.Dialer{Resolver: d.resolver}
+	dial := tcp.DialContext
+	if via.Scheme == "https" {
+		dial = (&tls.Dialer{NetDialer: tcp, Config: &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: d.roots}}).DialContext
+	}
+	conn, err := dial(ctx, "tcp", via.Host)
+	if err != nil {
+		return nil, &proxyError{cause: err}
+	}
+	return conn, nil
+}
+
+func (d *dialer) dialSOCKS(ctx context.Context, via *url.URL, address string) (net.Conn, error) {
+	socks, err := proxy.FromURL(via, &net.Dialer{Resolver: d.resolver})
+	if err != nil {
+		return nil, &proxyError{cause: err}
+	}
+	conn, err := socks.(proxy.ContextDialer).DialContext(ctx, "tcp", address)
+	if err != nil {
+		return nil, &proxyError{cause: err}
+	}
+	return conn, nil
+}
+
+func (d *dialer) dialTunnel(ctx context.Context, via *url.URL, address string) (net.Conn, error) {
+	conn, err := d.dialProxy(ctx, via)
+	if err != nil {
+		return nil, err
+	}
+	stop := context.AfterFunc(ctx, func() { _ = conn.Close() })
+	err = connect(conn, via.User, address)
+	if !stop() {
+		err = &proxyError{cause: ctx.Err()}
+	}
+	if err != nil {
+		_ = conn.Close()
+		return nil, err
+	}
+	return conn, nil
+}
+
+// connect asks a proxy for a tunnel (RFC 9110 section 9.3.6).
+func connect(conn net.Conn, user *url.Userinfo, address string) error {
+	req := &http.Request{Method: http.MethodConnect, URL: &url.URL{Opaque: address}, Host: address, Header: http.Header{"User-Agent": {"grantd"}}}
+	if user != nil {
+		password, _ := user.Password()
+		req.Header.Set("Proxy-Authorization", "Basic "+base64.StdEncoding.EncodeToString([]byte(user.Username()+":"+password)))
+	}
+	if err := req.Write(conn); err != nil {
+		return &proxyError{cause: err}
+	}
+	// The buffer takes nothing from the tunnel, because a TLS server waits for the client.
+	res, err := http.ReadResponse(bufio.NewReader(io.LimitReader(conn, maxHeaderBytes)), req) //nolint:bodyclose // The body is the tunnel.
+	if err != nil {
+		return &proxyError{cause: err}
+	}
+	return tunnelRefusal(res)
+}
+
+// tunnelRefusal returns an error if a proxy's answer to CONNECT opens no tunnel.
+func tunnelRefusal(res *http.Response) error {
+	if res.StatusCode/100 == 2 {
+		return nil
+	}
+	return &proxyError{status: res.StatusCode}
+}
+
+// forwardingRefusal returns an error if the answer to a forwarded request is recognizably the proxy's
+// own. Nobody may read such an answer: Squid's error pages quote the request with the proxy's password.
+func forwardingRefusal(res *http.Response) error {
+	if res.StatusCode == http.StatusProxyAuthRequired {
+		return &proxyError{status: res.StatusCode}
+	}
+	if res.Header.Get("X-Squid-Error") != "" {
+		return &proxyError{status: res.StatusCode, maybeSent: true}
+	}
+	return nil
+}
+
+// NameProxyRefusals makes a library's transport say that a proxy has refused a tunnel. By itself,
+// net/http reports only a text such as "Forbidden".
+func NameProxyRefusals(t *http.Transport) {
+	t.OnProxyConnectResponse = func(_ context.Context, _ *url.URL, _ *http.Request, res *http.Response) error {
+		return tunnelRefusal(res)
+	}
+}
