@@ -160,6 +160,14 @@ groups:
           summary: 'Scheduled backups have failed for {{ $value | humanizeDuration }}'
           runbook: docs/monitoring.md#backups-fail
 
+      - alert: GrantdOutgoingProxyFails
+        expr: max(grantd_findings{check="outgoing_proxy"}) > 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: No request of a node gets through the outgoing proxy
+          runbook: docs/monitoring.md#the-outgoing-proxy-fails
+
       - alert: GrantdCannotStartAgain
         expr: grantd_kek_failing_seconds > 1800
         for: 5m

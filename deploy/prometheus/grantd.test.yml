@@ -105,6 +105,7 @@ tests:
       - {series: 'grantd_store_damaged_logs{instance="a"}', values: '1x60'}
       - {series: 'grantd_quiet{instance="a"}', values: '1x60'}
       - {series: 'grantd_findings{instance="a",check="adoption",integration="xero"}', values: '1x60'}
+      - {series: 'grantd_findings{instance="a",check="outgoing_proxy"}', values: '1x60'}
       - {series: 'grantd_findings{instance="a",check="hand_back",integration="xero"}', values: '1x60'}
       - {series: 'grantd_findings{instance="a",check="credentials",integration="xero"}', values: '1x60'}
       - {series: 'grantd_findings{instance="a",check="ending",integration="xero"}', values: '1x60'}
@@ -134,6 +135,7 @@ tests:
           - {labels: '{alertname="GrantdCannotStartAgain"}', value: 2}
           - {labels: '{alertname="GrantdKeyRotationStuck"}', value: 1}
           - {labels: '{alertname="GrantdAdoptionUnfinished"}', value: 1}
+          - {labels: '{alertname="GrantdOutgoingProxyFails"}', value: 1}
           - {labels: '{alertname="GrantdHandBackUnfinished"}', value: 1}
           - {labels: '{alertname="GrantdIntegrationPaused"}', value: 1}
           - {labels: '{alertname="GrantdNodeDowngraded"}', value: 1}

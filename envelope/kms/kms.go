@@ -19,6 +19,7 @@ import (
 	"strings"
 	"time"
 
+	awshttp "github.com/aws/aws-sdk-go-v2/aws/transport/http"
 	"github.com/aws/aws-sdk-go-v2/config"
 	aws "github.com/aws/aws-sdk-go-v2/service/kms"
 	"github.com/hashicorp/vault/api"
@@ -32,6 +33,7 @@ import (
 
 	"github.com/grantd/grantd/envelope"
 	"github.com/grantd/grantd/internal/input/textfile"
+	"github.com/grantd/grantd/internal/outgoing"
 )
 
 // OpenKEK is [envelope.OpenKEK] with the services of this package. It does not call them. A
@@ -160,15 +162,17 @@ func inOneLine(err error) error {
 }
 
 func openAWS(ctx context.Context, uri string) (registry.KMSClient, error) {
-	if !strings.Contains(uri, ":alias/") {
-		return awskms.NewClientWithOptions(ctx, uri)
-	}
 	region := strings.Split(uri, ":")[4] // as in services
-	c, err := config.LoadDefaultConfig(ctx, config.WithRegion(region))
+	httpClient := awshttp.NewBuildableClient().WithTransportOptions(outgoing.NameProxyRefusals)
+	c, err := config.LoadDefaultConfig(ctx, config.WithRegion(region), config.WithHTTPClient(httpClient))
 	if err != nil {
 		return nil, err
 	}
-	return awskms.NewClientWithOptions(ctx, uri, awskms.WithKMS(byAlias{aws.NewFromConfig(c)}))
+	client := aws.NewFromConfig(c)
+	if strings.Contains(uri, ":alias/") {
+		return awskms.NewClientWithOptions(ctx, uri, awskms.WithKMS(byAlias{client}))
+	}
+	return awskms.NewClientWithOptions(ctx, uri, awskms.WithKMS(client))
 }
 
 // byAlias encrypts with the key that an alias names now. It also decrypts what the key before has
@@ -200,6 +204,9 @@ func openVault(ctx context.Context, uri string) (registry.KMSClient, error) {
 		return nil, c.Error
 	}
 	c.Address, c.Timeout, c.MaxRetries = "https://"+at.Host, timeout, 0
+	if transport, ok := c.HttpClient.Transport.(*http.Transport); ok {
+		outgoing.NameProxyRefusals(transport)
+	}
 	c.HttpClient.Transport = until{ctx, c.HttpClient.Transport}
 	client, err := api.NewClient(c)
 	if err != nil {

@@ -43,6 +43,9 @@ backup yourself, with: kubectl exec -i POD -c restore -- grantd cluster restore 
 			if err != nil {
 				return err
 			}
+			if err := in.useProxy(c.Outgoing); err != nil {
+				return err
+			}
 			if o.first == "" {
 				return restoreInto(ctx, in, c)
 			}

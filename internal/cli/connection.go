@@ -116,7 +116,10 @@ func (c *connection) open(ctx context.Context, in *input) (*client.Client, error
 // explain adds advice to errors of commands that talk to a node.
 func explain(in *input, err error) error {
 	var answer *client.Error
+	op, _ := errors.AsType[*net.OpError](err)
 	switch {
+	case op != nil && op.Op == "proxyconnect":
+		return fmt.Errorf("%w; does the proxy run that HTTPS_PROXY, HTTP_PROXY or GRANTD_OUTGOING_PROXY names?", err)
 	case errors.Is(err, syscall.ECONNREFUSED):
 		return fmt.Errorf("%w; is the node running, and is --addr right?", err)
 	case errors.As(err, &answer) && answer.Code == wire.CodeUnauthorized:

@@ -13,6 +13,10 @@ const (
 	CodeNoToken = "no_token"
 	// CodeTLS says that nothing was sent, because the server does not speak TLS or its certificate is not trusted.
 	CodeTLS = "tls"
+	// CodeDNS says that nothing was sent, because the host's name did not resolve.
+	CodeDNS = "dns"
+	// CodeProxy says that nothing was sent, because the outgoing proxy opened no tunnel.
+	CodeProxy = "outgoing_proxy"
 )
 
 // Verified is what a provider's API says about a credential that it accepts.

@@ -219,7 +219,7 @@ func (n *Node) openCore(ctx context.Context, o Options, store *bucket.Store) (*C
 		OnWait: func(why string) { n.setHandler(httpapi.Starting(o.Logger, cmp.Or(why, waitsForNodes))) },
 		Name:   c.Node.Name, Dir: storeDir(c), Shards: c.Cluster.Shards, KEK: kek, Policy: policy(c.Refresh), CatalogDir: c.Catalog.Dir,
 		FS: faultyDisk(), Rotation: rotationPolicy(),
-		Transport: transport(n.outgoing, c.Refresh.Concurrency), WebhookTransport: transport(n.outgoing, webhookConns), CheckWebhookURL: n.outgoing.Reach,
+		Transport: transport(n.outgoing, c.Refresh.Concurrency), WebhookTransport: transport(n.outgoing, webhookConns), CheckWebhookURL: n.outgoing.Reach, outgoingProxy: n.outgoing.Proxy,
 		EmitRefreshEvents: c.Events.Refreshed, Logger: o.Logger, Tracer: n.traces.Tracer(), Failpoint: hook,
 		Rates: access.NewRates(c.Limits.KeyRequests, c.Limits.TenantRequests), KeepAudit: c.Audit.Keep, httpCert: n.cert, Bucket: store, DirID: fencing.DirID(c.Node.DataDir),
 	})

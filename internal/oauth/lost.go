@@ -2,12 +2,12 @@ package oauth
 
 import (
 	"context"
-	"crypto/tls"
 	"errors"
 	"net"
 	"syscall"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/outgoing"
 )
 
 // Codes of failures without an answer.
@@ -15,7 +15,7 @@ const (
 	codeTimeout          = "timeout"
 	codeCanceled         = "canceled"
 	codeTooLate          = "deadline_passed"
-	codeDNS              = "dns"
+	codeDNS              = model.CodeDNS
 	codeTLS              = model.CodeTLS
 	codeRefused          = "connection_refused"
 	codeUnreachable      = "unreachable"
@@ -25,9 +25,8 @@ const (
 
 // transportErrorCode names the reason why a request has no answer.
 func transportErrorCode(f *requestTracker, err error) string {
-	var dns *net.DNSError
 	var timeout net.Error
-	var certificate *tls.CertificateVerificationError
+	diagnosis, _ := outgoing.Diagnose(err, outgoing.TrustIntegration)
 	switch {
 	case errors.Is(err, errTooLate), errors.Is(context.Cause(f.ctx), errTooLate):
 		return codeTooLate
@@ -37,7 +36,9 @@ func transportErrorCode(f *requestTracker, err error) string {
 		return codeCanceled
 	case errors.Is(err, syscall.EMFILE), errors.Is(err, syscall.ENFILE):
 		return codeTooManyOpenFiles
-	case errors.As(err, &dns):
+	case diagnosis.Hop == outgoing.HopProxy:
+		return model.CodeProxy
+	case diagnosis.Hop == outgoing.HopName:
 		return codeDNS
 	case errors.Is(err, syscall.ECONNREFUSED):
 		return codeRefused
@@ -45,13 +46,13 @@ func transportErrorCode(f *requestTracker, err error) string {
 		return codeUnreachable
 	case errors.As(err, &timeout) && timeout.Timeout():
 		return codeTimeout
-	case f.noTLS.Load() || errors.As(err, &certificate):
+	case f.noTLS.Load() || diagnosis.Hop == outgoing.HopCertificate:
 		return codeTLS
 	}
 	return codeLost
 }
 
-// transportErrorText describes such a code.
+// transportErrorText describes such a code where [outgoing.Diagnose] knows no more.
 func transportErrorText(code string) string {
 	switch code {
 	case codeTimeout:
@@ -60,16 +61,12 @@ func transportErrorText(code string) string {
 		return "it was given up"
 	case codeTooLate:
 		return "its deadline had passed"
-	case codeDNS:
-		return "the host's name could not be resolved"
 	case codeTLS:
-		return "TLS failed, or the certificate could not be verified"
+		return "the TLS handshake failed"
 	case codeRefused:
 		return "the connection was refused"
 	case codeUnreachable:
 		return "there is no way to the host"
-	case codeTooManyOpenFiles:
-		return "this node has as many files open as it may; raise its limit (ulimit -n)"
 	}
 	return "the connection was lost"
 }

@@ -2,6 +2,7 @@ package oauth
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"context"
 	"errors"
@@ -121,8 +122,10 @@ func transportFailure(f *requestTracker, u *url.URL, err error) *model.Failure {
 		return &model.Failure{Class: model.Transient, Code: "quiet", Detail: model.ErrQuiet.Reason}
 	}
 	code := transportErrorCode(f, err)
-	if f.sent() {
-		return &model.Failure{Class: model.Ambiguous, Code: code, Detail: "the request to " + u.Host + " was sent and not answered: " + transportErrorText(code), Sent: true}
+	diagnosis, _ := outgoing.Diagnose(err, outgoing.TrustIntegration)
+	why := cmp.Or(diagnosis.Text, transportErrorText(code))
+	if f.sent() && diagnosis.Hop != outgoing.HopCertificate { // A server reads no request after a failed handshake.
+		return &model.Failure{Class: model.Ambiguous, Code: code, Detail: "the request to " + u.Host + " was sent and not answered: " + why, Sent: true}
 	}
-	return &model.Failure{Class: model.Transient, Code: code, Detail: "the request to " + u.Host + " was not sent: " + transportErrorText(code)}
+	return &model.Failure{Class: model.Transient, Code: code, Detail: "the request to " + u.Host + " was not sent: " + why}
 }

@@ -6,6 +6,7 @@ import (
 	"crypto/x509"
 	"net/http"
 	"sync"
+	"sync/atomic"
 )
 
 // Certificates are what one integration adds to TLS. They apply to servers, never to a proxy.
@@ -36,12 +37,26 @@ func (c Certificates) fingerprint() fingerprint {
 
 func (c Certificates) addTo(config *tls.Config) {
 	if c.Client != nil {
-		// By default, crypto/tls withholds a certificate whose authority the server does not name.
-		config.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return c.Client, nil }
+		config.GetClientCertificate = present(c.Client)
 	}
 	if c.Authorities != "" {
 		config.RootCAs = copyRoots(config.RootCAs)
 		config.RootCAs.AppendCertsFromPEM([]byte(c.Authorities))
+	}
+}
+
+// askedKey is the key of an *atomic.Bool in a request's context. It is set when the server asks for a
+// client certificate.
+type askedKey struct{}
+
+// present returns a function that presents a certificate, which may be empty. By default, crypto/tls
+// would withhold one whose authority the server does not name.
+func present(c *tls.Certificate) func(*tls.CertificateRequestInfo) (*tls.Certificate, error) {
+	return func(request *tls.CertificateRequestInfo) (*tls.Certificate, error) {
+		if asked, ok := request.Context().Value(askedKey{}).(*atomic.Bool); ok {
+			asked.Store(true)
+		}
+		return c, nil
 	}
 }
 

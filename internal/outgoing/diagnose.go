@@ -19,31 +19,28 @@ const (
 	HopName        Hop = iota + 1 // resolving the host's name
 	HopAddress                    // the rule against private addresses
 	HopProxy                      // the forward proxy
-	HopServer                     // connecting to the server directly
+	HopServer                     // the connection to the server
 	HopCertificate                // the TLS handshake with the server
 )
 
-// Diagnosis says why a request has no answer.
+// Diagnosis says why a connection has failed. Only with HopServer can it have carried a request to
+// an HTTPS server.
 type Diagnosis struct {
 	Hop Hop
 	// Text names the cause and what mends it. Tenants may read it, so it has no addresses and
 	// nothing that a server or proxy has sent.
 	Text string
-	// MaybeSent is set if the request may have reached the server all the same.
-	MaybeSent bool
 }
 
 // Diagnose explains an error of a round tripper. ok is false if the error does not show a hop, as
 // when a connection breaks. trust names the setting by which a private authority can be trusted.
 func Diagnose(err error, trust string) (d Diagnosis, ok bool) {
 	if p, ok := errors.AsType[*proxyError](err); ok {
-		return Diagnosis{Hop: HopProxy, Text: p.Error(), MaybeSent: p.maybeSent}, true
+		return Diagnosis{Hop: HopProxy, Text: p.Error()}, true
 	}
 	op, _ := errors.AsType[*net.OpError](err)
 	record, _ := errors.AsType[tls.RecordHeaderError](err)
 	switch {
-	case op != nil && op.Op == "proxyconnect": // from a library's transport
-		return Diagnose(&proxyError{cause: op.Err}, trust)
 	case errors.Is(err, ErrRefused):
 		d = Diagnosis{Hop: HopAddress, Text: "the host's address is private; an operator can allow it in outgoing.allow"}
 	case isOutOfFiles(err):
@@ -55,10 +52,9 @@ func Diagnose(err error, trust string) (d Diagnosis, ok bool) {
 	case record.Conn != nil: // It is set only if the server's first bytes were not TLS.
 		d = Diagnosis{Hop: HopCertificate, Text: "the server does not speak TLS; check the scheme and port of its address"}
 	case op != nil && refusesClientCertificate(op):
-		d = Diagnosis{Hop: HopCertificate, Text: "the server demands a client certificate, and got none that it accepts"}
-		if trust == TrustIntegration {
-			d.Text += "; check the integration's client_certificate"
-		}
+		d = Diagnosis{Hop: HopCertificate, Text: "the server demands a client certificate, and got none that it accepts" + clientCertificateAdvice(trust)}
+	case errors.Is(err, errAfterCertificateRequest):
+		d = Diagnosis{Hop: HopServer, Text: errAfterCertificateRequest.Error() + clientCertificateAdvice(trust)}
 	case op == nil || op.Op != "dial":
 		return Diagnosis{}, false
 	case errors.Is(err, syscall.ECONNREFUSED):
@@ -93,6 +89,17 @@ func certificateFault(err error, trust string) string {
 	return "is not from a trusted authority; add a private authority to " + trust
 }
 
+// errAfterCertificateRequest is all that is known if a server's alert is lost, because the server has
+// reset the connection. It does not prove that the server has refused the certificate.
+var errAfterCertificateRequest = errors.New("the connection ended after the server had asked for a client certificate")
+
+func clientCertificateAdvice(trust string) string {
+	if trust != TrustIntegration {
+		return "" // Only integrations have client certificates.
+	}
+	return "; check the integration's client_certificate"
+}
+
 // certificateAlerts end a handshake because of the client's certificate (RFC 8446 section 6.2).
 var certificateAlerts = []tls.AlertError{42, 43, 44, 45, 46, 48, 116}
 
@@ -105,15 +112,13 @@ func refusesClientCertificate(op *net.OpError) bool {
 
 // proxyError is a failure at a forward proxy.
 type proxyError struct {
-	status    int   // of the proxy's answer, or 0
-	cause     error // why there was no answer
-	maybeSent bool
+	status int   // of the proxy's answer, or 0
+	cause  error // why there was no answer
 }
 
 // Error returns a text as that of a [Diagnosis].
 func (e *proxyError) Error() string {
 	const setting = "outgoing.proxy or HTTPS_PROXY"
-	timeout, _ := errors.AsType[net.Error](e.cause)
 	switch {
 	case e.status == http.StatusProxyAuthRequired:
 		return "the outgoing proxy demands a valid user and password (407); check them in " + setting
@@ -129,10 +134,15 @@ func (e *proxyError) Error() string {
 		return "the outgoing proxy's certificate " + certificateFault(e.cause, TrustNode)
 	case has[tls.RecordHeaderError](e.cause):
 		return "the outgoing proxy does not speak TLS; write http:// in " + setting
-	case timeout != nil && timeout.Timeout():
+	case isTimeout(e.cause):
 		return "the outgoing proxy made no connection in time; see the proxy's log, and check " + setting
 	}
 	return "the connection through the outgoing proxy failed; check that the proxy runs, and " + setting
+}
+
+func isTimeout(err error) bool {
+	n, ok := errors.AsType[net.Error](err)
+	return ok && n.Timeout()
 }
 
 func isOutOfFiles(err error) bool {

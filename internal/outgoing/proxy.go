@@ -39,6 +39,7 @@ type Proxy struct {
 	noProxy     string
 	source      string // what has decided, for the log
 	choose      func(*url.URL) (*url.URL, error)
+	streak      *streak // shared by all copies
 }
 
 // neverProxied are hosts that mean another machine to a proxy than to this node. They include the
@@ -71,6 +72,7 @@ func NewProxy(setting model.Secret, noProxy []string, v Variables) (Proxy, error
 	}
 	if p.https != nil || p.http != nil {
 		p.choose = p.config().ProxyFunc()
+		p.streak = new(streak)
 	}
 	return p, nil
 }

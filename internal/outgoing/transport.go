@@ -4,10 +4,12 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
+	"fmt"
 	"net"
 	"net/http"
 	"net/netip"
 	"net/url"
+	"sync/atomic"
 	"time"
 )
 
@@ -68,7 +70,7 @@ func NewTransport(o Options) *Transport {
 	return &Transport{proxy: o.Proxy, dialer: d, Transport: &http.Transport{
 		Proxy:                  forwardingProxy,
 		DialContext:            d.dial,
-		TLSClientConfig:        &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: o.RootCAs},
+		TLSClientConfig:        &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: o.RootCAs, GetClientCertificate: present(&tls.Certificate{})},
 		TLSHandshakeTimeout:    orDefault(o.TLSTimeout, DefaultTLSTimeout),
 		IdleConnTimeout:        orDefault(o.IdleTimeout, DefaultIdleTimeout),
 		MaxConnsPerHost:        conns,
@@ -82,16 +84,31 @@ func NewTransport(o Options) *Transport {
 
 // RoundTrip implements http.RoundTripper.
 func (t *Transport) RoundTrip(req *http.Request) (*http.Response, error) {
+	if req.URL.Scheme != "https" {
+		return t.send(req)
+	}
+	var asked atomic.Bool
+	res, err := t.send(req.WithContext(context.WithValue(req.Context(), askedKey{}, &asked)))
+	if err != nil && asked.Load() && !isTimeout(err) && req.Context().Err() == nil {
+		return nil, fmt.Errorf("%w: %w", errAfterCertificateRequest, err)
+	}
+	return res, err
+}
+
+// send sends a request directly or through the proxy.
+func (t *Transport) send(req *http.Request) (*http.Response, error) {
 	via := t.proxy.via(req.URL)
 	if via == nil {
 		return t.Transport.RoundTrip(req)
 	}
 	r := route{via: via, forwarded: req.URL.Scheme == "http" && !isSOCKS(via)}
-	req = req.WithContext(context.WithValue(req.Context(), routeKey{}, r))
+	send := t.Transport.RoundTrip
 	if r.forwarded {
-		return t.forward(req)
+		send = t.forward
 	}
-	return t.Transport.RoundTrip(req)
+	res, err := send(req.WithContext(context.WithValue(req.Context(), routeKey{}, r)))
+	t.proxy.streak.note(err)
+	return res, err
 }
 
 // forward sends a plain HTTP request to the proxy. Requests for all hosts share the connections to

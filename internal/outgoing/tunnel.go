@@ -125,11 +125,8 @@ func tunnelRefusal(res *http.Response) error {
 // forwardingRefusal returns an error if the answer to a forwarded request is recognizably the proxy's
 // own. Nobody may read such an answer: Squid's error pages quote the request with the proxy's password.
 func forwardingRefusal(res *http.Response) error {
-	if res.StatusCode == http.StatusProxyAuthRequired {
+	if res.StatusCode == http.StatusProxyAuthRequired || res.Header.Get("X-Squid-Error") != "" {
 		return &proxyError{status: res.StatusCode}
-	}
-	if res.Header.Get("X-Squid-Error") != "" {
-		return &proxyError{status: res.StatusCode, maybeSent: true}
 	}
 	return nil
 }

@@ -134,3 +134,15 @@ func TestASilentNameServerIsNotAskedForEachConnection(t *testing.T) {
 		t.Errorf("%d questions, then %d", first, questions.Load())
 	}
 }
+
+func TestRepeatedFailuresAreTroubleUntilARequestGetsThrough(t *testing.T) {
+	p, o := company(t, httptest.NewServer)
+	tr := open(t, o)
+	for i, status := range []int{502, 502, 407, 0} {
+		p.Refuse(status)
+		_ = get(t, tr, outside[0])
+		if why, _ := o.Proxy.Trouble(); (why != "") != (status == 407) {
+			t.Errorf("after request %d: %q", i+1, why)
+		}
+	}
+}

@@ -30,9 +30,6 @@ var (
 	ErrTooMany = errors.New("too many requests")
 	// ErrUnreachable says that the API did not answer, or not in HTTP.
 	ErrUnreachable = errors.New("the provider's API was not reached")
-	// ErrTLS is an [ErrUnreachable] before the request was sent: the API's certificate is not trusted, or
-	// the API does not speak TLS.
-	ErrTLS = fmt.Errorf("%w by TLS", ErrUnreachable)
 	// ErrTimeout says that the API did not answer in time.
 	ErrTimeout = errors.New("the provider's API did not answer in time")
 	// ErrTokenRefused says that the API of an account refuses its token. It stands for an

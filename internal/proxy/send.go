@@ -2,12 +2,12 @@ package proxy
 
 import (
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"net"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
@@ -15,6 +15,7 @@ import (
 	"github.com/grantd/grantd/internal/apiauth"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/monitoring/tracing"
+	"github.com/grantd/grantd/internal/outgoing"
 	"github.com/grantd/grantd/internal/verdict"
 )
 
@@ -66,10 +67,11 @@ func (p *Proxy) send(req *http.Request, f *forward) (*http.Response, error) {
 	_, span := tracing.Start(ctx, "provider's API", trace.WithSpanKind(trace.SpanKindClient),
 		trace.WithAttributes(tracing.Integration.String(f.target.integration.ID)))
 	defer span.End()
-	res, err := p.Transport.RoundTrip(req.WithContext(withBegin(ctx)))
+	var connected atomic.Bool
+	res, err := p.Transport.RoundTrip(req.WithContext(withBegin(ctx, &connected)))
 	if err != nil {
 		tracing.Fail(span, "no_answer")
-		return nil, unreachable(ctx, err)
+		return nil, withHop(unreachable(ctx, err), connected.Load())
 	}
 	span.SetAttributes(tracing.Status.Int(res.StatusCode))
 	if nonce := apiauth.DPoPNonce(res.Header); nonce != "" {
@@ -85,17 +87,37 @@ func (f *forward) asksForNonce(res *http.Response) bool {
 		strings.Contains(res.Header.Get("Www-Authenticate"), "use_dpop_nonce")
 }
 
+// ConnectError is an [ErrUnreachable] or [ErrTimeout] for which it is known at which hop connecting failed.
+type ConnectError struct {
+	outgoing.Diagnosis
+	// MaybeSent is set if a connection may have carried the request.
+	MaybeSent bool
+	Err       error
+}
+
+// Error describes the failure for the log.
+func (e *ConnectError) Error() string { return e.Err.Error() }
+
+// Unwrap returns the error that was diagnosed.
+func (e *ConnectError) Unwrap() error { return e.Err }
+
+// withHop returns err as a ConnectError if it shows a hop. The request may have had a connection even
+// then, because the transport dials again for some requests whose connection breaks.
+func withHop(err error, connected bool) error {
+	diagnosis, ok := outgoing.Diagnose(err, outgoing.TrustIntegration)
+	if !ok {
+		return err
+	}
+	return &ConnectError{Diagnosis: diagnosis, MaybeSent: connected && diagnosis.Hop != outgoing.HopCertificate, Err: err}
+}
+
 // unreachable describes why an API gave no answer. It names no address: paths and queries
 // belong to the caller.
 func unreachable(ctx context.Context, err error) error {
 	var timeout net.Error
-	var certificate *tls.CertificateVerificationError
-	var record tls.RecordHeaderError // It has a connection only if the server's first bytes were not TLS.
 	switch {
 	case ctx.Err() != nil:
 		return ctx.Err()
-	case errors.As(err, &certificate), errors.As(err, &record) && record.Conn != nil:
-		return fmt.Errorf("%w: %w", ErrTLS, err)
 	case errors.As(err, &timeout) && timeout.Timeout():
 		return fmt.Errorf("%w: %w", ErrTimeout, err)
 	}

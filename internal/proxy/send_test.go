@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/outgoing"
 )
 
 func TestAnUntrustedCertificateIsToldFromALostAnswer(t *testing.T) {
@@ -14,7 +15,8 @@ func TestAnUntrustedCertificateIsToldFromALostAnswer(t *testing.T) {
 		t.Error("the request was sent")
 	})
 	p.transport.TLSClientConfig.RootCAs = x509.NewCertPool()
-	if _, err := (call{method: http.MethodPost, path: "user"}).to(t, p); !errors.Is(err, ErrTLS) {
+	_, err := call{method: http.MethodPost, path: "user"}.to(t, p)
+	if failed, ok := errors.AsType[*ConnectError](err); !ok || failed.Hop != outgoing.HopCertificate || failed.MaybeSent {
 		t.Errorf("got %v", err)
 	}
 }

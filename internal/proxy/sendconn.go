@@ -38,9 +38,11 @@ func dialSendConn(dial func(context.Context, string, string) (net.Conn, error)) 
 	}
 }
 
-// withBegin returns a context that tells a connection when it gets the next request.
-func withBegin(ctx context.Context) context.Context {
+// withBegin returns a context that tells a connection when it gets the next request. It also
+// sets connected then.
+func withBegin(ctx context.Context, connected *atomic.Bool) context.Context {
 	return httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(got httptrace.GotConnInfo) {
+		connected.Store(true)
 		c := got.Conn
 		if secure, ok := c.(*tls.Conn); ok {
 			c = secure.NetConn()

@@ -66,6 +66,7 @@ persistence: {annotations: {arrives-claim: "1"}}
 networkPolicy: {enabled: true, callers: [{podSelector: {matchLabels: {arrives-caller: "1"}}}]}
 serviceMonitor: {enabled: true, tlsConfig: {serverName: arrives-monitor}}
 tls: {secretName: arrives-tls}
+outgoingProxy: {secretName: arrives-proxy}
 signIn: {secretName: arrives-signin}
 config: {signin: {issuer: "https://arrives-issuer", client_id: grantd}}
 restore: {from: "s3://arrives-backup"}

@@ -147,16 +147,9 @@ env:
   - {name: GRANTD_CLUSTER_RPC, value: "[$(POD_IP)]:7947"}
   - {name: GRANTD_CLUSTER_TLS_CERT, value: /etc/grantd/cluster/$(POD_NAME).pem}
   - {name: GRANTD_CLUSTER_TLS_KEY, value: /etc/grantd/cluster/$(POD_NAME)-key.pem}
-  {{- /* As variables, the proxy's settings also reach the command that restores. */}}
-  {{- $outgoing := (.Values.config | default dict).outgoing | default dict }}
-  {{- if (.Values.outgoingProxy).secretName }}
+  {{- with (.Values.outgoingProxy).secretName }}
   - name: GRANTD_OUTGOING_PROXY
-    valueFrom: {secretKeyRef: {name: {{ .Values.outgoingProxy.secretName | quote }}, key: url}}
-  {{- else if hasKey $outgoing "proxy" }}
-  - {name: GRANTD_OUTGOING_PROXY, value: {{ $outgoing.proxy | quote }}}
-  {{- end }}
-  {{- with $outgoing.no_proxy }}
-  - {name: GRANTD_OUTGOING_NO_PROXY, value: {{ join "," . | quote }}}
+    valueFrom: {secretKeyRef: {name: {{ quote . }}, key: url}}
   {{- end }}
   {{- with .Values.env }}{{ toYaml . | nindent 2 }}{{ end }}
 {{- include "grantd.fields" (pick .Values "envFrom" "resources") | nindent 0 }}

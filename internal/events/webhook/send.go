@@ -3,7 +3,6 @@ package webhook
 import (
 	"bytes"
 	"context"
-	"crypto/tls"
 	"errors"
 	"io"
 	"net"
@@ -93,20 +92,11 @@ const privateAddress = "the host's address is private; an operator can allow it 
 // describe returns why there was no answer, for people who may read deliveries. It leaves out
 // addresses of this network.
 func describe(err error, timedOut bool) string {
-	if errors.Is(err, outgoing.ErrRefused) {
-		return privateAddress
-	}
-	if _, ok := errors.AsType[*net.DNSError](err); ok {
-		return "the host name was not found"
-	}
-	if _, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
-		return "the certificate is not valid for the host, or not of a known authority"
+	if diagnosis, ok := outgoing.Diagnose(err, outgoing.TrustNode); ok {
+		return diagnosis.Text
 	}
 	if n, ok := errors.AsType[net.Error](err); timedOut || ok && n.Timeout() {
 		return "no answer in time"
-	}
-	if o, ok := errors.AsType[*net.OpError](err); ok && o.Op == "dial" {
-		return "the connection was refused or failed"
 	}
 	return "the connection ended before there was an answer"
 }

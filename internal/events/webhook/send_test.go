@@ -134,9 +134,9 @@ func TestWhatHappensWithoutAnAnswerIsSaidWithoutAddresses(t *testing.T) {
 	tls.StartTLS()
 	defer tls.Close()
 	for url, want := range map[string]string{
-		"http://" + addr:        "the connection was refused or failed",
-		tls.URL:                 "the certificate is not valid",
-		"http://host.invalid/x": "the host name was not found",
+		"http://" + addr:        "the connection was refused",
+		tls.URL:                 "SSL_CERT_FILE",
+		"http://host.invalid/x": "name could not be resolved",
 	} {
 		if a := sendTo(t, url, one()); !strings.Contains(a.Error, want) || strings.Contains(a.Error, "127.0.0.1") || a.Status != 0 {
 			t.Errorf("%s: %+v", url, a)

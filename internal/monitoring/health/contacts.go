@@ -89,7 +89,7 @@ func checkProviders(f *Facts) (all []Finding) {
 			text += "; the provider may work for other tenants"
 			do = fmt.Sprintf("grantd tries again by itself; see grantd accounts list --tenant %s --integration %s", p.Tenant, id)
 		}
-		all = append(all, Finding{Check: "provider", Integration: id, Tenant: p.Tenant, Since: began, Reason: p.Reason, Condition: condition, Text: text, Do: do})
+		all = append(all, f.nameHop(Finding{Check: "provider", Integration: id, Tenant: p.Tenant, Since: began, Reason: p.Reason, Condition: condition, Text: text, Do: do}))
 	}
 	return all
 }

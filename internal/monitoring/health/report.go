@@ -49,6 +49,10 @@ type Report struct {
 	// does, so that the node can start again.
 	KEK      string    `json:"kek,omitempty"`
 	KEKSince time.Time `json:"kek_since,omitzero"`
+	// Proxy says why no request gets through the outgoing proxy, and ProxySince since when; empty:
+	// nothing is wrong.
+	Proxy      string    `json:"proxy,omitempty"`
+	ProxySince time.Time `json:"proxy_since,omitzero"`
 	// Backup says why the cluster is not backed up, and BackupSince since when; empty: nothing is
 	// wrong, or another node makes the backups.
 	Backup      string    `json:"backup,omitempty"`

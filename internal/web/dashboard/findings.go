@@ -66,6 +66,8 @@ var wordings = map[string]func(evidence) finding{
 	"kek":         clusterFinding("warn", "A node would not survive a restart", showNodes),
 	"backup":      clusterFinding("warn", "Backups fail", button{Name: "Show the backups", Path: "/ui/cluster#backups"}),
 	"rotation":    clusterFinding("warn", "Sealing keys are not replaced", button{Name: "Show the sealing keys", Path: "/ui/cluster/keys"}),
+
+	"outgoing_proxy": clusterFinding("bad", "The outgoing proxy fails", showNodes),
 }
 
 var showNodes = button{Name: "Show the nodes", Path: "/ui/cluster#nodes"}
@@ -198,6 +200,9 @@ func partialOutageTitle(f wire.Finding) string {
 }
 
 func providerFinding(e evidence) finding {
+	if e.Condition == "hop" {
+		return e.integrationFinding(finding{Look: "bad", Title: "grantd does not reach the provider of " + e.Integration, Cause: sentence(e.Text), Advice: e.Do})
+	}
 	if title := partialOutageTitle(e.Finding); title != "" {
 		return e.integrationFinding(finding{Look: "warn", Title: title, Cause: sentence(e.Text) + " grantd tries again by itself."})
 	}

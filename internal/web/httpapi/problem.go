@@ -14,7 +14,6 @@ import (
 	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/events/feed"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/outgoing"
 	"github.com/grantd/grantd/internal/proxy"
 	"github.com/grantd/grantd/internal/registry"
 	"github.com/grantd/grantd/internal/registry/access"
@@ -133,12 +132,6 @@ var sentinels = []sentinel{
 	{proxy.ErrTimeout,
 		kind{wire.CodeAPITimeout, http.StatusGatewayTimeout, "The provider's API did not answer in time", 0},
 		"The request was sent, and no answer began within proxy.answer_timeout. The provider may have carried it out."},
-	{outgoing.ErrRefused,
-		kindAPIUnreachable,
-		"The address of the provider's API is not public. An operator can allow it with outgoing.allow."},
-	{proxy.ErrTLS,
-		kindAPIUnreachable,
-		"The request was not sent, because the certificate of the provider's API could not be verified, or the API does not speak HTTPS. If the certificate is from a private authority, an operator can name that authority's file in the nodes' environment variable SSL_CERT_FILE."},
 	{proxy.ErrUnreachable, kindAPIUnreachable, "The provider's API did not answer in HTTP, or broke the connection off. If the request was sent, the provider may have carried it out."},
 	{proxy.ErrTokenRefused,
 		kind{wire.CodeTokenRefused, http.StatusBadGateway, "The provider's API refuses the account's token", 0},
@@ -224,6 +217,14 @@ func problemOf(err error) *problem {
 	return &problem{kind: kindInternal, detail: detailInternal, cause: err}
 }
 
+// connectDetail returns the detail for a request that got no connection to the provider's API.
+func connectDetail(err *proxy.ConnectError) string {
+	if err.MaybeSent {
+		return "The request got no answer, but the provider may have carried it out: " + err.Text + "."
+	}
+	return "The request was not sent: " + err.Text + "."
+}
+
 func fromSentinel(row *sentinel, err error) *problem {
 	p := &problem{kind: row.kind, detail: row.detail, cause: err}
 	if u, ok := errors.AsType[*model.Unavailable](err); ok {
@@ -232,6 +233,9 @@ func fromSentinel(row *sentinel, err error) *problem {
 		if u.RetryAfter > 0 && p.retry > 0 {
 			p.retry = u.RetryAfter
 		}
+	}
+	if failed, ok := errors.AsType[*proxy.ConnectError](err); ok {
+		p.detail = connectDetail(failed)
 	}
 	if p.detail == "" {
 		p.detail, p.reason = sentence(strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": ")), "" // the code says that already

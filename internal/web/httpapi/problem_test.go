@@ -131,7 +131,7 @@ func TestDetailDoesNotRepeatTheCode(t *testing.T) {
 }
 
 func TestDetailNamesTheNarrowerCause(t *testing.T) {
-	for err, want := range map[error]string{model.ErrQuiet: "grantd takeover", proxy.ErrTLS: "was not sent", model.ErrProviderUnavailable: "needs a new token"} {
+	for err, want := range map[error]string{model.ErrQuiet: "grantd takeover", &proxy.ConnectError{Err: proxy.ErrUnreachable}: "was not sent", &proxy.ConnectError{Err: proxy.ErrTimeout, MaybeSent: true}: "may have carried", model.ErrProviderUnavailable: "needs a new token"} {
 		if got := problemOf(fmt.Errorf("wrapped: %w", err)).detail; !strings.Contains(got, want) {
 			t.Errorf("%v: the detail is %q", err, got)
 		}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
+
+	"github.com/grantd/grantd/internal/outgoing"
 )
 
 // Refusal says why a person was not signed in. It holds no secret.
@@ -22,8 +24,12 @@ type Refusal struct {
 const maxDetail = 300
 
 func unavailable(step string, err error) *Refusal {
+	detail := step + ": " + printable(err.Error(), maxDetail)
+	if diagnosis, ok := outgoing.Diagnose(err, outgoing.TrustNode); ok && diagnosis.Hop != outgoing.HopProxy { // A proxy's error is its diagnosis.
+		detail += "; " + diagnosis.Text
+	}
 	return &Refusal{
-		Status: http.StatusBadGateway, Detail: step + ": " + printable(err.Error(), maxDetail),
+		Status: http.StatusBadGateway, Detail: detail,
 		Text: "The identity provider could not be reached, or did not answer as expected. The node's log has the reason. API keys still sign in.",
 	}
 }
