@@ -68,6 +68,9 @@ type Provider struct {
 	// The token endpoint for OAuth clients that authenticate with a certificate, if the provider has a
 	// separate one (RFC 8705 section 5). Default: The value of `token_url`.
 	MTLSTokenURL string `json:"mtls_token_url,omitempty"`
+	// The certificates of private authorities in PEM, which grantd trusts beside the system's. They
+	// apply only to the requests of this integration, or of the integrations that use this entry.
+	CACertificates string `json:"ca_certificates,omitempty"`
 	// The variables that the entry's URLs contain in braces, each with its default value. If the
 	// default is empty, the integration, the connect link or the account must supply a value. By
 	// default, only the integration may set a variable that stands for a whole host. A default can
@@ -165,6 +168,10 @@ type Provider struct {
 	// has only a private key, and otherwise `none`. If the metadata of `issuer` offer only
 	// `client_secret_post`, grantd uses that.
 	TokenAuthMethod string `json:"token_auth_method,omitempty"`
+	// Whether the provider requires mutual TLS in addition to `token_auth_method`. grantd then presents
+	// the integration's client certificate even with `private_key_jwt`, and uses the provider's
+	// separate endpoints for mutual TLS, such as `mtls_token_url`.
+	MutualTLS bool `json:"mutual_tls,omitempty"`
 	// The header that carries the client secret, for a provider that supports none of the methods of
 	// `token_auth_method`. An example is `Authorization: Basic {client_secret}:`. grantd then sends
 	// nothing else to identify the OAuth client.

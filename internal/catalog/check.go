@@ -30,6 +30,7 @@ func check(p Provider) problems {
 	var wrong problems
 	checkURLs(&wrong, p)
 	checkDeclaredRules(&wrong, &p)
+	checkCACertificates(&wrong, p.CACertificates)
 	checkResources(&wrong, p)
 	checkSeparator(&wrong, "scope_separator", p.ScopeSeparator)
 	checkInputs(&wrong, p)

@@ -156,6 +156,10 @@ type Provider struct {
 	// Default: The value of `token_url`.
 	MTLSTokenURL string `field:"mtls_token_url" topic:"endpoints" form:"url"`
 
+	// The certificates of private authorities in PEM, which grantd trusts beside the system's. They apply only to
+	// the requests of this integration, or of the integrations that use this entry.
+	CACertificates string `field:"ca_certificates" topic:"endpoints" form:"certificates"`
+
 	// The variables that the entry's URLs contain in braces, each with its default value. If the default is empty,
 	// the integration, the connect link or the account must supply a value. By default, only the integration may set
 	// a variable that stands for a whole host. A default can contain
@@ -203,6 +207,11 @@ type Provider struct {
 	// a private key, and otherwise `none`. If the metadata of `issuer` offer only `client_secret_post`, grantd
 	// uses that.
 	TokenAuthMethod AuthMethod `field:"token_auth_method" topic:"client"`
+
+	// Whether the provider requires mutual TLS in addition to `token_auth_method`. grantd then presents the
+	// integration's client certificate even with `private_key_jwt`, and uses the provider's separate endpoints
+	// for mutual TLS, such as `mtls_token_url`.
+	MutualTLS bool `field:"mutual_tls" topic:"client"`
 
 	// The header that carries the client secret, for a provider that supports none of the methods of
 	// `token_auth_method`. An example is `Authorization: Basic {client_secret}:`. grantd then sends nothing

@@ -24,6 +24,7 @@ type (
 	addresses     []string // several URLs
 	separator     string   // may be a space, whereas other texts are trimmed
 	lines         string   // can also be given as the list of its lines
+	pemText       string   // certificates
 )
 
 // maxSeconds is the longest duration in the catalogue: a hundred years.
@@ -57,6 +58,10 @@ func decode(raw json.RawMessage, at any) error {
 		return err
 	case *[]Input:
 		return decodeInputs(raw, v, null)
+	case *pemText:
+		err := decodeInto(raw, v, null, errText)
+		*v = pemText(clean.PEM(string(*v)))
+		return err
 	case *address:
 		err := decodeInto(raw, v, null, errText)
 		v.clean()

@@ -26,6 +26,7 @@ type putFlags struct {
 	description, logoURL, color             string
 	settings                                settings
 	keyFile, generateKey, certificateFile   string
+	caFile                                  string
 	secretStdin, asJSON, yes                bool
 }
 
@@ -56,6 +57,7 @@ integration ID in its links and sessions.`,
 			fs.StringVar(&o.keyFile, "client-key-file", "", "`file` with the client's private key: PEM, a JWK, or the JSON file of a Google service account")
 			fs.StringVar(&o.generateKey, "generate-key", "", "make a private key with which the OAuth client authenticates in place of a client secret, for the `algorithm` RS256, PS256, ES256 or EdDSA. The public key is published at /v1/integrations/ID/jwks.json")
 			fs.StringVar(&o.certificateFile, "client-certificate-file", "", "`file` with the certificate of the client key, in PEM")
+			fs.StringVar(&o.caFile, "ca-file", "", "`file` with the certificates of private authorities that only this integration trusts, in PEM. It sets the field ca_certificates")
 			fs.StringVar(&o.displayName, "display-name", "", "`name` of your product, which customers see when they connect an account")
 			fs.StringVar(&o.description, "description", "", "one `line` that tells customers what the integration is for")
 			fs.StringVar(&o.logoURL, "logo-url", "", "https `address` of your product's logo, which customers see when they connect an account")
@@ -202,12 +204,30 @@ func (o *putFlags) given(in *input) (n wire.NewIntegration, err error) {
 		}
 		n.ClientCertificate = string(b)
 	}
+	if o.caFile != "" {
+		if err := o.readAuthorities(); err != nil {
+			return n, err
+		}
+	}
 	from := secretFrom{env: envClientSecret, stdin: o.secretStdin, prompt: "client secret (empty: none, or keep the present one)"}
 	if o.clientID == "" { // the client is found, or stays
 		from.prompt = ""
 	}
 	n.ClientSecret, err = in.secret(from)
 	return n, err
+}
+
+// readAuthorities adds the content of --ca-file to the settings.
+func (o *putFlags) readAuthorities() error {
+	content, err := textfile.ReadFile(o.caFile)
+	if err != nil {
+		return err
+	}
+	text := clean.PEM(string(content))
+	if text == "" {
+		return usagef("--ca-file: %s is empty; to remove the authorities, use --clear ca_certificates", o.caFile)
+	}
+	return o.settings.Set("ca_certificates=" + string(wire.AppendString(nil, text)))
 }
 
 // change returns the integration to send: the stored one with the changes of the flags.

@@ -171,7 +171,7 @@ func (p *plan) whyNoRefresh() string {
 func (p *plan) describeRefresh() string {
 	e, kind := p.entry, p.account.Kind
 	endpoint := e.TokenURL
-	if e.MTLSTokenURL != "" && e.TokenAuthMethod.MutualTLS() {
+	if e.MTLSTokenURL != "" && e.UsesMTLSEndpoints() {
 		endpoint = e.MTLSTokenURL
 	}
 	if kind == model.KindOAuth2 || e.RefreshAuth != "" {

@@ -190,6 +190,10 @@ func (w *world) Integration(id string) (*registry.Integration, bool) {
 	return in, ok
 }
 
+func (w *world) ClientKeys(context.Context, *registry.Integration) (registry.Keys, error) {
+	return registry.Keys{}, nil
+}
+
 func (w *world) ClientSecret(context.Context, *registry.Integration) (model.Secret, error) {
 	return model.Secret{}, nil
 }

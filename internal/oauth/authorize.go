@@ -149,7 +149,7 @@ func (c *Client) pushIsOptional(ctx context.Context, reg Registration) bool {
 	if err != nil || issuer == "" {
 		return false
 	}
-	m, failure := c.discover(ctx, issuer)
+	m, failure := c.discover(WithCertificates(ctx, reg), issuer)
 	return failure == nil && m.PushedURL != "" && !m.PushedRequired
 }
 

@@ -260,7 +260,7 @@ func TestEachClientComesWithItsOwnCertificate(t *testing.T) {
 func TestATransportWithoutCertificatesIsNotUsedForMutualTLS(t *testing.T) {
 	reg := registration("https://p.example")
 	reg.Provider.TokenAuthMethod = catalog.TLSClientAuth
-	if _, failure := New(answering(200, "", nil), Options{}).transport(withCertificate(t, reg, "x")); failure == nil || failure.Code != "no_mutual_tls" {
+	if _, failure := New(answering(200, "", nil), Options{}).transport(withCertificate(t, reg, "x").certificates()); failure == nil || failure.Code != "no_mutual_tls" {
 		t.Errorf("%v", failure)
 	}
 }

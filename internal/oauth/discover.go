@@ -2,6 +2,7 @@ package oauth
 
 import (
 	"context"
+	"strings"
 	"sync"
 	"time"
 
@@ -22,7 +23,7 @@ const (
 	discoveryTimeout = 10 * time.Second
 )
 
-// metadataCache keeps the metadata of issuers. It is safe for concurrent use.
+// metadataCache keeps the metadata of issuers, by [metadataKey]. It is safe for concurrent use.
 type metadataCache struct {
 	flight singleflight.Group
 	mu     sync.Mutex
@@ -49,21 +50,21 @@ func (l *metadataEntry) answer(now time.Time) (*Metadata, *model.Failure) {
 	return nil, l.failure
 }
 
-func (d *metadataCache) get(issuer string) *metadataEntry {
+func (d *metadataCache) get(key string) *metadataEntry {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return d.of[issuer]
+	return d.of[key]
 }
 
 // put keeps a listing. If there are too many, it drops the one that would be asked for
 // again first.
-func (d *metadataCache) put(issuer string, l *metadataEntry) {
+func (d *metadataCache) put(key string, l *metadataEntry) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.of == nil {
 		d.of = make(map[string]*metadataEntry)
 	}
-	if _, known := d.of[issuer]; !known && len(d.of) >= maxIssuers {
+	if _, known := d.of[key]; !known && len(d.of) >= maxIssuers {
 		oldest := ""
 		for name, other := range d.of {
 			if oldest == "" || other.refetchAt.Before(d.of[oldest].refetchAt) {
@@ -72,7 +73,7 @@ func (d *metadataCache) put(issuer string, l *metadataEntry) {
 		}
 		delete(d.of, oldest)
 	}
-	d.of[issuer] = l
+	d.of[key] = l
 }
 
 // Discover returns the metadata of an authorization server. They are kept for as long as
@@ -121,23 +122,32 @@ func (c *Client) DiscoverAt(ctx context.Context, address, issuer string) (*Metad
 func (c *Client) InvalidateMetadata(issuer string) {
 	c.issuerMetadata.mu.Lock()
 	defer c.issuerMetadata.mu.Unlock()
-	if l := c.issuerMetadata.of[issuer]; l != nil {
-		doubted := *l
-		doubted.refetchAt = time.Time{}
-		c.issuerMetadata.of[issuer] = &doubted
+	for key, l := range c.issuerMetadata.of {
+		if strings.HasPrefix(key, issuer+" ") {
+			doubted := *l
+			doubted.refetchAt = time.Time{}
+			c.issuerMetadata.of[key] = &doubted
+		}
 	}
 }
 
+// metadataKey returns the key of an issuer in the cache. Metadata for which one integration's authority
+// vouches must not tell another integration where to send its tokens.
+func metadataKey(ctx context.Context, issuer string) string {
+	return issuer + " " + certificatesOf(ctx).Fingerprint()
+}
+
 func (c *Client) discover(ctx context.Context, issuer string) (*Metadata, *model.Failure) {
-	if m, failure := c.issuerMetadata.get(issuer).answer(time.Now()); m != nil || failure != nil {
+	key := metadataKey(ctx, issuer)
+	if m, failure := c.issuerMetadata.get(key).answer(time.Now()); m != nil || failure != nil {
 		return m, failure
 	}
-	done := c.issuerMetadata.flight.DoChan(issuer, func() (any, error) {
+	done := c.issuerMetadata.flight.DoChan(key, func() (any, error) {
 		// All callers that wait share this request, so it goes on if one of them gives up.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), min(c.timeout, discoveryTimeout))
 		defer cancel()
 		l := c.refetchMetadata(ctx, issuer)
-		c.issuerMetadata.put(issuer, l)
+		c.issuerMetadata.put(key, l)
 		return l, nil
 	})
 	select {
@@ -163,7 +173,7 @@ func (c *Client) refetchMetadata(ctx context.Context, issuer string) *metadataEn
 		return &metadataEntry{metadata: m, fetched: now, refetchAt: now.Add(fresh)}
 	}
 	l := &metadataEntry{failure: failure, refetchAt: now.Add(discoveryRetryDelay)}
-	if old := c.issuerMetadata.get(issuer); old != nil && old.metadata != nil && now.Sub(old.fetched) < maxFresh+maxStale {
+	if old := c.issuerMetadata.get(metadataKey(ctx, issuer)); old != nil && old.metadata != nil && now.Sub(old.fetched) < maxFresh+maxStale {
 		l.metadata, l.fetched = old.metadata, old.fetched
 	}
 	return l
@@ -196,7 +206,7 @@ func (c *Client) fillFromMetadata(ctx context.Context, reg *Registration) *model
 	if err != nil {
 		return misconfigured("bad_issuer", "issuer of the integration has a variable without a value; set url_variables")
 	}
-	m, failure := c.discover(ctx, issuer)
+	m, failure := c.discover(WithCertificates(ctx, *reg), issuer)
 	if failure != nil {
 		return failure
 	}

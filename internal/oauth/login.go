@@ -57,10 +57,11 @@ func (reg Registration) exchange() (catalog.Exchange, *model.Failure) {
 	return asks, nil
 }
 
-// withClient returns the registration with another client, which has only a secret.
+// withClient returns the registration with another client, which has only a secret. Its connections
+// keep the integration's certificate.
 func (reg Registration) withClient(client catalog.Client) Registration {
 	reg.ClientID, reg.ClientSecret = client.ID, client.Secret
-	reg.Key, reg.Certificate, reg.DPoPKey = nil, nil, nil
+	reg.Key, reg.DPoPKey = nil, nil
 	return reg
 }
 

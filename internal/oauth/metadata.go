@@ -140,7 +140,7 @@ func isEndpoint(s string, plain bool) bool {
 // that the provider has, because the operator knows better than a document.
 func (m *Metadata) fill(of *catalog.Provider) *catalog.Provider {
 	p := *of // the maps and slices are only read
-	m = m.forAuthMethod(of.TokenAuthMethod)
+	m = m.forClient(of)
 	for _, e := range []struct {
 		at   *string
 		told string
@@ -165,11 +165,11 @@ func (m *Metadata) fill(of *catalog.Provider) *catalog.Provider {
 	return &p
 }
 
-// forAuthMethod returns the metadata for a client that authenticates in this way. The server knows
+// forClient returns the metadata for a client with the settings of p. The server knows
 // a client by its certificate only at the end points that ask for one. The token end point
 // for such clients has its own field, [catalog.Provider.MTLSTokenURL].
-func (m *Metadata) forAuthMethod(method catalog.AuthMethod) *Metadata {
-	if !method.MutualTLS() {
+func (m *Metadata) forClient(p *catalog.Provider) *Metadata {
+	if !p.UsesMTLSEndpoints() {
 		return m
 	}
 	own, at := *m, m.MutualTLS

@@ -84,7 +84,7 @@ func refreshEndpoint(of *catalog.Provider) tokenEndpoint {
 func (at tokenEndpoint) or(reg Registration) tokenEndpoint {
 	switch of := reg.Provider; {
 	case at.url != "":
-	case of.MTLSTokenURL != "" && reg.authMethod().MutualTLS(): // RFC 8705 section 5
+	case of.MTLSTokenURL != "" && of.UsesMTLSEndpoints(): // RFC 8705 section 5
 		at.endpoint, at.url = "mtls_token_url", of.MTLSTokenURL
 	default:
 		at.endpoint, at.url = "token_url", of.TokenURL

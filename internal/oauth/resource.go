@@ -160,6 +160,10 @@ func (c *Client) probeResource(ctx context.Context, u *url.URL, body string) (ht
 // probeResourceOnce sends a request without a token. It does not read the body of the answer, which may
 // be an endless stream.
 func (c *Client) probeResourceOnce(ctx context.Context, u *url.URL, body string) (int, http.Header, *model.Failure) {
+	rt, failure := c.transport(certificatesOf(ctx))
+	if failure != nil {
+		return 0, nil, failure
+	}
 	f := newRequestTracker(ctx)
 	defer f.end()
 	header := http.Header{"Accept": {"application/json, text/event-stream"}, "User-Agent": {c.userAgent}}
@@ -169,7 +173,7 @@ func (c *Client) probeResourceOnce(ctx context.Context, u *url.URL, body string)
 		req.Method = http.MethodPost
 		req = f.attachBody(req, []byte(body))
 	}
-	res, err := c.roundTrip(c.rt, req)
+	res, err := c.roundTrip(rt, req)
 	if err != nil {
 		return 0, nil, transportFailure(f, u, err)
 	}

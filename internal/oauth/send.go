@@ -39,7 +39,7 @@ func (c *Client) sendOnce(ctx context.Context, call call) (answer, *model.Failur
 	if failure != nil {
 		return answer{}, failure
 	}
-	rt, failure := c.transport(call.reg)
+	rt, failure := c.transport(cmp.Or(call.reg.certificates(), certificatesOf(ctx)))
 	if failure != nil {
 		return answer{}, failure
 	}

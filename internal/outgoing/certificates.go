@@ -17,22 +17,19 @@ type Certificates struct {
 	Client *tls.Certificate
 }
 
-// fingerprint identifies a value of Certificates.
-type fingerprint struct {
-	authorities string
-	chain       [sha256.Size]byte
-}
-
-func (c Certificates) fingerprint() fingerprint {
-	f := fingerprint{authorities: c.Authorities}
-	if c.Client != nil {
-		hash := sha256.New()
-		for _, der := range c.Client.Certificate {
-			hash.Write(der)
-		}
-		hash.Sum(f.chain[:0])
+// Fingerprint returns a text that is equal only for equal certificates.
+func (c Certificates) Fingerprint() string {
+	if c == (Certificates{}) {
+		return ""
 	}
-	return f
+	authorities := sha256.Sum256([]byte(c.Authorities))
+	chain := sha256.New()
+	if c.Client != nil {
+		for _, der := range c.Client.Certificate {
+			chain.Write(der)
+		}
+	}
+	return string(chain.Sum(authorities[:]))
 }
 
 func (c Certificates) addTo(config *tls.Config) {
@@ -78,8 +75,8 @@ const maxVariants = 256
 // variants are the copies of a transport for different certificates.
 type variants struct {
 	mu    sync.Mutex
-	all   map[fingerprint]*Transport
-	order []fingerprint // oldest first
+	all   map[string]*Transport // by fingerprint
+	order []string              // oldest first
 }
 
 // With returns a round tripper like t that uses c. Requests share a connection only if their
@@ -88,7 +85,7 @@ func (t *Transport) With(c Certificates) http.RoundTripper {
 	if c == (Certificates{}) {
 		return t
 	}
-	key := c.fingerprint()
+	key := c.Fingerprint()
 	v := &t.variants
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -96,7 +93,7 @@ func (t *Transport) With(c Certificates) http.RoundTripper {
 		return known
 	}
 	if v.all == nil {
-		v.all = make(map[fingerprint]*Transport)
+		v.all = make(map[string]*Transport)
 	}
 	if len(v.order) == maxVariants {
 		delete(v.all, v.order[0]) // Its connections end by the idle timeout.

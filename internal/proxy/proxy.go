@@ -55,8 +55,9 @@ type Accounts interface {
 // Integrations has the integrations. Integration does not block.
 type Integrations interface {
 	Integration(id string) (*registry.Integration, bool)
-	// ClientSecret may read the store.
+	// ClientSecret and ClientKeys may read the store.
 	ClientSecret(ctx context.Context, in *registry.Integration) (model.Secret, error)
+	ClientKeys(ctx context.Context, in *registry.Integration) (registry.Keys, error)
 }
 
 // Grants signs the proofs that tokens bound to a key need.
@@ -109,9 +110,6 @@ func New(c Config) *Proxy {
 		Config: c, transport: newTransport(c.Outgoing, c.Limits),
 		targets: targets{accounts: c.Accounts, integrations: c.Integrations, grants: c.Grants, all: make(map[model.Ref]*target)},
 		loads:   loads{limits: c.Limits, all: make(map[model.Ref]*load)},
-	}
-	if p.Transport == nil {
-		p.Transport = p.transport
 	}
 	p.closed, p.close = context.WithCancel(context.Background())
 	p.reverse = &httputil.ReverseProxy{ // p is the transport: RoundTrip, in send.go, adds the token

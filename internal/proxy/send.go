@@ -68,7 +68,7 @@ func (p *Proxy) send(req *http.Request, f *forward) (*http.Response, error) {
 		trace.WithAttributes(tracing.Integration.String(f.target.integration.ID)))
 	defer span.End()
 	var connected atomic.Bool
-	res, err := p.Transport.RoundTrip(req.WithContext(withBegin(ctx, &connected)))
+	res, err := p.transportTo(f.target).RoundTrip(req.WithContext(withBegin(ctx, &connected)))
 	if err != nil {
 		tracing.Fail(span, "no_answer")
 		return nil, withHop(unreachable(ctx, err), connected.Load())

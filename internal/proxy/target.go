@@ -14,6 +14,7 @@ import (
 	"github.com/grantd/grantd/internal/apiauth"
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/outgoing"
 	"github.com/grantd/grantd/internal/proxy/githttp"
 	"github.com/grantd/grantd/internal/registry"
 )
@@ -32,6 +33,7 @@ type target struct {
 	gitArea           string
 	provider          *catalog.Provider // with the account's variables
 	scheme            apiauth.Scheme
+	certificates      outgoing.Certificates
 	aws               bool                   // callers name a host of AWS, see aws.go
 	nonce             atomic.Pointer[string] // that the API last gave for DPoP proofs
 	lastMissingScopes atomic.Pointer[string] // the scopes that were noted last, see noteScopes
@@ -88,6 +90,9 @@ func (ts *targets) of(ctx context.Context, ref model.Ref, generation uint64) (*t
 		}
 	}
 	if t.scheme, err = apiauth.For(t.provider, client, t.prover(ts.grants)); err != nil {
+		return nil, err
+	}
+	if t.certificates, err = ts.certificates(ctx, in); err != nil {
 		return nil, err
 	}
 	t.generation, t.read, t.rule, t.apiEvidence = generation, time.Now(), in.Entry.APIRule(), &tokenEvidence{}

@@ -69,6 +69,10 @@ func (o *one) Account(context.Context, model.Ref) (model.Account, error) {
 
 func (o *one) Integration(string) (*registry.Integration, bool) { return o.integration, true }
 
+func (o *one) ClientKeys(context.Context, *registry.Integration) (registry.Keys, error) {
+	return registry.Keys{}, nil
+}
+
 func (o *one) ClientSecret(context.Context, *registry.Integration) (model.Secret, error) {
 	return model.Secret{}, nil
 }

@@ -386,6 +386,8 @@ export type CatalogueOverrides = {
   registration_url?: (string | null)
   /** The token endpoint for OAuth clients that authenticate with a certificate, if the provider has a separate one (RFC 8705 section 5). Default: The value of `token_url`. */
   mtls_token_url?: (string | null)
+  /** The certificates of private authorities in PEM, which grantd trusts beside the system's. They apply only to the requests of this integration, or of the integrations that use this entry. */
+  ca_certificates?: (string | null)
   /** The variables that the entry's URLs contain in braces, each with its default value. If the default is empty, the integration, the connect link or the account must supply a value. By default, only the integration may set a variable that stands for a whole host. A default can contain other variables in braces. If an integration or an extending entry sets this field, its variables are merged with the inherited ones. A variable that stands for a whole host, as in `https://{host}/api`, accepts a value with a path, such as `acme.example/store`. No path is accepted if the variable is listed in `url_variable_patterns` or `variable_values`. */
   url_variables?: (Record<string, string> | null)
   /** For each variable, a regular expression (RE2) that its whole value must match. You can also give a pattern for a fact of the account. That is required if `api_base_url` begins with the fact, as in `{instance_url}/api`. Default: A value can be any host name, or a part of one. */
@@ -479,6 +481,8 @@ export type CatalogueOverrides = {
   token_settles_seconds?: (number | null)
   /** How the OAuth client authenticates at the token endpoint. The values are those of RFC 7591 section 2, apart from `aws4_hmac_sha256`, which signs the request with AWS Signature Version 4. Default: `client_secret_basic` if the integration has a client secret, `private_key_jwt` if it has only a private key, and otherwise `none`. If the metadata of `issuer` offer only `client_secret_post`, grantd uses that. */
   token_auth_method?: ("client_secret_basic" | "client_secret_post" | "client_secret_jwt" | "private_key_jwt" | "tls_client_auth" | "self_signed_tls_client_auth" | "none" | "aws4_hmac_sha256" | null)
+  /** Whether the provider requires mutual TLS in addition to `token_auth_method`. grantd then presents the integration's client certificate even with `private_key_jwt`, and uses the provider's separate endpoints for mutual TLS, such as `mtls_token_url`. */
+  mutual_tls?: (boolean | null)
   /** The header that carries the client secret, for a provider that supports none of the methods of `token_auth_method`. An example is `Authorization: Basic {client_secret}:`. grantd then sends nothing else to identify the OAuth client. */
   client_credential?: (string | null)
   /** The audience (`aud`) of the JWTs that the OAuth client signs (RFC 7523 section 3). Default: grantd tries three values in turn until the server accepts one: `issuer`, the URL to which it sends the request, and `token_url`. */
@@ -2047,6 +2051,8 @@ export type Provider = {
   registration_url?: string
   /** The token endpoint for OAuth clients that authenticate with a certificate, if the provider has a separate one (RFC 8705 section 5). Default: The value of `token_url`. */
   mtls_token_url?: string
+  /** The certificates of private authorities in PEM, which grantd trusts beside the system's. They apply only to the requests of this integration, or of the integrations that use this entry. */
+  ca_certificates?: string
   /** The variables that the entry's URLs contain in braces, each with its default value. If the default is empty, the integration, the connect link or the account must supply a value. By default, only the integration may set a variable that stands for a whole host. A default can contain other variables in braces. If an integration or an extending entry sets this field, its variables are merged with the inherited ones. A variable that stands for a whole host, as in `https://{host}/api`, accepts a value with a path, such as `acme.example/store`. No path is accepted if the variable is listed in `url_variable_patterns` or `variable_values`. */
   url_variables?: Record<string, string>
   /** For each variable, a regular expression (RE2) that its whole value must match. You can also give a pattern for a fact of the account. That is required if `api_base_url` begins with the fact, as in `{instance_url}/api`. Default: A value can be any host name, or a part of one. */
@@ -2140,6 +2146,8 @@ export type Provider = {
   token_settles_seconds?: number
   /** How the OAuth client authenticates at the token endpoint. The values are those of RFC 7591 section 2, apart from `aws4_hmac_sha256`, which signs the request with AWS Signature Version 4. Default: `client_secret_basic` if the integration has a client secret, `private_key_jwt` if it has only a private key, and otherwise `none`. If the metadata of `issuer` offer only `client_secret_post`, grantd uses that. */
   token_auth_method?: ("client_secret_basic" | "client_secret_post" | "client_secret_jwt" | "private_key_jwt" | "tls_client_auth" | "self_signed_tls_client_auth" | "none" | "aws4_hmac_sha256")
+  /** Whether the provider requires mutual TLS in addition to `token_auth_method`. grantd then presents the integration's client certificate even with `private_key_jwt`, and uses the provider's separate endpoints for mutual TLS, such as `mtls_token_url`. */
+  mutual_tls?: boolean
   /** The header that carries the client secret, for a provider that supports none of the methods of `token_auth_method`. An example is `Authorization: Basic {client_secret}:`. grantd then sends nothing else to identify the OAuth client. */
   client_credential?: string
   /** The audience (`aud`) of the JWTs that the OAuth client signs (RFC 7523 section 3). Default: grantd tries three values in turn until the server accepts one: `issuer`, the URL to which it sends the request, and `token_url`. */

@@ -73,16 +73,17 @@ func (c *Client) registrationOf(ctx context.Context, in *registry.Integration, v
 	}
 	reg := oauth.Registration{Provider: facts, ClientID: in.ClientID, RedirectURI: cmp.Or(in.RedirectURI, c.redirectURI)}
 	reg.ReplacesClient = in.MCP != nil && in.MCP.Client != registry.ClientGiven
+	keys, err := c.registry.ClientKeys(ctx, in)
+	if err != nil {
+		return oauth.Registration{}, err
+	}
+	reg.Certificate = keys.Certificate
 	if in.Entry.ConnectBy.EntersValues() && !in.Entry.NeedsClientSecret() {
 		return reg, nil // customers may choose the host, which gets no secret of the integration
 	}
 	if reg.ClientSecret, err = c.registry.ClientSecret(ctx, in); err != nil {
 		return oauth.Registration{}, err
 	}
-	keys, err := c.registry.ClientKeys(ctx, in)
-	if err != nil {
-		return oauth.Registration{}, err
-	}
-	reg.Key, reg.Certificate, reg.DPoPKey = keys.Client, keys.Certificate, keys.DPoP
+	reg.Key, reg.DPoPKey = keys.Client, keys.DPoP
 	return reg, nil
 }

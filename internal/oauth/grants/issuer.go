@@ -7,7 +7,6 @@ import (
 
 	"github.com/grantd/grantd/internal/apiauth"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/oauth"
 	"github.com/grantd/grantd/internal/registry"
 )
 
@@ -28,8 +27,12 @@ func (c *Client) CheckIssuer(ctx context.Context, in *registry.Integration) (*re
 	}
 	ctx, cancel := context.WithTimeout(ctx, issuerTimeout)
 	defer cancel()
+	reg, err := c.registrationOf(ctx, in, nil)
+	if err != nil {
+		return in, err
+	}
 	c.protocol.InvalidateMetadata(issuer)
-	full, err := c.protocol.Complete(ctx, oauth.Registration{Provider: &in.Entry})
+	full, err := c.protocol.Complete(ctx, reg)
 	if err == nil && full.Provider.TokenURL == "" {
 		err = &model.Failure{Class: model.Misconfigured, Code: "bad_metadata", Detail: "the issuer's metadata have no token_endpoint"}
 	}

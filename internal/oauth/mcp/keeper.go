@@ -61,6 +61,7 @@ type Registry interface {
 	Check(id string, spec registry.IntegrationSpec) error
 	PutMCP(ctx context.Context, id string, spec registry.IntegrationSpec, client registry.MCPClient) (*registry.Integration, bool, error)
 	ClientSecret(ctx context.Context, in *registry.Integration) (model.Secret, error)
+	ClientKeys(ctx context.Context, in *registry.Integration) (registry.Keys, error)
 	RegistrationToken(ctx context.Context, in *registry.Integration) (model.Secret, error)
 }
 
@@ -120,6 +121,10 @@ func (k *Keeper) Put(ctx context.Context, id, address string, spec registry.Inte
 	ctx, cancel := context.WithTimeout(ctx, lookTimeout)
 	defer cancel()
 	old, _ := k.registry.Integration(id)
+	ctx, err := k.withCertificates(ctx, spec, old)
+	if err != nil {
+		return nil, false, err
+	}
 	found, err := k.look(ctx, address, spec, old)
 	if err != nil {
 		return nil, false, told(err)

@@ -48,6 +48,9 @@ func (k *Keeper) deleteClient(ctx context.Context, old *registry.Integration) er
 	if err != nil {
 		return err
 	}
+	if ctx, err = k.withCertificates(ctx, old.IntegrationSpec, old); err != nil {
+		return err
+	}
 	client := oauth.Registered{ClientID: old.ClientID, ManageURL: old.MCP.ManageURL, ManageToken: token}
 	passes := func(err error) bool {
 		f, ok := errors.AsType[*model.Failure](err)

@@ -164,6 +164,9 @@ func (k *Keeper) mend(ctx context.Context, r refusal, since time.Time) (changed 
 		return false, errPatience
 	}
 	spec := in.Given()
+	if ctx, err = k.withCertificates(ctx, spec, in); err != nil {
+		return false, err
+	}
 	k.protocol.InvalidateMetadata(in.MCP.Issuer)
 	found, err := k.look(ctx, in.MCP.URL, spec, in)
 	if err != nil {

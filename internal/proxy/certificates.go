@@ -1,0 +1,30 @@
+package proxy
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/grantd/grantd/internal/outgoing"
+	"github.com/grantd/grantd/internal/registry"
+)
+
+// certificates returns the certificates for an integration's API.
+func (ts *targets) certificates(ctx context.Context, in *registry.Integration) (outgoing.Certificates, error) {
+	c := outgoing.Certificates{Authorities: in.Entry.CACertificates}
+	if in.Certificate == "" || !in.Entry.PresentsCertificate(in.HasSecret) {
+		return c, nil
+	}
+	keys, err := ts.integrations.ClientKeys(ctx, in)
+	if keys.Certificate != nil {
+		c.Client = keys.Certificate.TLS
+	}
+	return c, err
+}
+
+// transportTo returns the round tripper for a target.
+func (p *Proxy) transportTo(t *target) http.RoundTripper {
+	if p.Transport != nil {
+		return p.Transport
+	}
+	return p.transport.With(t.certificates)
+}
