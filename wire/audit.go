@@ -30,6 +30,8 @@ type AuditEntry struct {
 	From      string `json:"from,omitempty"` // the caller's IP address
 	RequestID string `json:"request_id,omitempty"`
 	Node      string `json:"node,omitempty"`
+	// KeyVersion says which value of the key was used. It is 0 until the first rotation of the key.
+	KeyVersion int `json:"key_version,omitempty"`
 
 	// Lost is how many entries the node could not keep. Such a line has no request.
 	Lost int `json:"lost,omitempty"`

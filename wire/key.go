@@ -78,6 +78,8 @@ type Key struct {
 	// LastUsedAt is the last request with this key, or with a key or a session that it has made without
 	// storing it. It is absent if no use is recorded.
 	LastUsedAt Time `json:"last_used_at,omitzero"`
+	// Version numbers the values of the key from 1. It is absent until the first rotation.
+	Version int `json:"version,omitempty"`
 	// Previous describes the value that the last rotation replaced. It is absent if there has been none.
 	Previous *PreviousKey `json:"previous,omitempty"`
 }
@@ -97,6 +99,8 @@ type KeyDeclaration struct {
 	Secret Secret `json:"key,omitempty" clean:"key"`
 	// Overlap is how long a replaced value still works; absent: 24h. "0s" also ends an overlap that is under way.
 	Overlap string `json:"overlap,omitempty" clean:"text"`
+	// Reinstate accepts a Secret that is withdrawn, because it was deleted or replaced before.
+	Reinstate bool `json:"reinstate,omitempty"`
 }
 
 // LogValue omits the key's value.
@@ -116,6 +120,8 @@ func (k Key) Edit() KeyDeclaration {
 type KeyRotation struct {
 	Secret  Secret `json:"key,omitempty" clean:"key"`      // absent: the server makes one
 	Overlap string `json:"overlap,omitempty" clean:"text"` // as in [KeyDeclaration]
+	// Reinstate accepts a Secret that is withdrawn, because it was deleted or replaced before.
+	Reinstate bool `json:"reinstate,omitempty"`
 }
 
 // LogValue omits the key's value.

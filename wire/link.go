@@ -42,11 +42,33 @@ type Link struct {
 	ExpiresAt Time   `json:"expires_at"`
 	// Account is "tenant/id" of the account that the link is for.
 	Account string `json:"account"`
+	// ID names the link in lists, and for cancelling it. It is no secret.
+	ID string `json:"id,omitempty"`
 }
 
 // LogValue omits the link itself.
 func (l Link) LogValue() slog.Value {
 	return slog.GroupValue(slog.String("account", l.Account), slog.Any("expires_at", l.ExpiresAt))
+}
+
+// OpenLink is a link or a device authorization that can still connect an account.
+type OpenLink struct {
+	ID          string `json:"id"`
+	Account     string `json:"account"` // tenant/id
+	User        string `json:"user,omitempty"`
+	Integration string `json:"integration"`
+	Device      bool   `json:"device,omitempty"`
+	// CreatedBy is as in [Key]. It is absent if it is not known, or if the caller may not learn it.
+	CreatedBy string `json:"created_by,omitempty"`
+	CreatedAt Time   `json:"created_at"`
+	// ExpiresAt can have passed, because a person who has begun in time can finish.
+	ExpiresAt Time `json:"expires_at"`
+}
+
+// LinkList is a page of open links, in order of id.
+type LinkList struct {
+	Links      []OpenLink `json:"links"`
+	NextCursor string     `json:"next_cursor"` // empty: the list is complete
 }
 
 // LinkConfirmation is the body of POST /v1/links:confirm. It says who is signed in to your application in

@@ -44,6 +44,8 @@ type NewSetupPlan struct {
 	Objects []SetupObject `json:"objects"`
 	// Prune also plans to delete the objects that Set manages and that are not among Objects.
 	Prune bool `json:"prune,omitempty"`
+	// Reinstate names objects, as KIND/ID, that may get a withdrawn secret or be made for a deleted tenant or user.
+	Reinstate []string `json:"reinstate,omitempty" clean:"-"`
 }
 
 // LogValue omits the objects.

@@ -18,6 +18,8 @@ type NewWebhook struct {
 	Secret Secret `json:"secret,omitempty" clean:"token"`
 	// Overlap is how long the secret that Secret replaces also signs; absent: 24h. With "0s", only Secret signs.
 	Overlap string `json:"overlap,omitempty" clean:"text"`
+	// Reinstate accepts a Secret that is withdrawn, because it was deleted or replaced before.
+	Reinstate bool `json:"reinstate,omitempty"`
 }
 
 // LogValue omits the secret and the URL, which may hold a token.
@@ -66,6 +68,8 @@ type Rotation struct {
 	// Overlap is how long the old secret also signs, such as 24h; absent: 24h.
 	Overlap string `json:"overlap,omitempty" clean:"text"`
 	Secret  Secret `json:"secret,omitempty" clean:"token"` // absent: the server makes one
+	// Reinstate accepts a Secret that is withdrawn, because it was deleted or replaced before.
+	Reinstate bool `json:"reinstate,omitempty"`
 }
 
 // LogValue omits the secret.

@@ -92,12 +92,15 @@ func (s Step) store(ctx context.Context, api *client.Client) (warnings []string,
 		return warnings, err
 	case wire.SetupWebhooks:
 		stored, err := send(s.object, func(n wire.NewWebhook) (wire.WebhookWithSecret, error) {
-			n.Tenant = s.hook().Tenant
-			return api.PutWebhook(ctx, s.hook().ID, n)
+			n.Tenant, n.Reinstate = HookOf(s.ID).Tenant, s.reinstate
+			return api.PutWebhook(ctx, HookOf(s.ID).ID, n)
 		})
 		return stored.Warnings, err
 	}
-	stored, err := send(s.object, func(d wire.KeyDeclaration) (wire.CreatedKey, error) { return api.PutKey(ctx, s.ID, d) })
+	stored, err := send(s.object, func(d wire.KeyDeclaration) (wire.CreatedKey, error) {
+		d.Reinstate = s.reinstate
+		return api.PutKey(ctx, s.ID, d)
+	})
 	return stored.Warnings, err
 }
 
@@ -118,16 +121,17 @@ func (s Step) delete(ctx context.Context, api *client.Client) error {
 	case wire.SetupIntegrations:
 		return api.DeleteIntegration(ctx, s.ID)
 	case wire.SetupWebhooks:
-		return api.DeleteWebhook(ctx, s.hook())
+		return api.PruneWebhook(ctx, HookOf(s.ID))
 	case wire.SetupKeys:
-		return api.DeleteKey(ctx, s.ID)
+		return api.PruneKey(ctx, s.ID)
 	}
 	return errors.New("this version of grantd does not know that kind of object")
 }
 
-func (s Step) hook() client.Hook {
-	if tenant, id, ok := strings.Cut(s.ID, "/"); ok {
+// HookOf returns the webhook with a name of the form ID or TENANT/ID.
+func HookOf(name string) client.Hook {
+	if tenant, id, ok := strings.Cut(name, "/"); ok {
 		return client.Hook{Tenant: tenant, ID: id}
 	}
-	return client.Hook{ID: s.ID}
+	return client.Hook{ID: name}
 }

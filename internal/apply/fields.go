@@ -19,14 +19,20 @@ var (
 	stringType = reflect.TypeFor[string]()
 )
 
+// fieldReinstate is not for files, where it would also bring back each secret that is withdrawn later.
+const fieldReinstate = "reinstate"
+
 // kindFields returns the fields of a kind of object. Package wire is their one source.
 func kindFields(kind string) fieldTypes {
 	switch kind {
 	case wire.SetupWebhooks:
-		return fieldsOf(reflect.TypeFor[wire.NewWebhook]())
+		fields := fieldsOf(reflect.TypeFor[wire.NewWebhook]())
+		delete(fields, fieldReinstate)
+		return fields
 	case wire.SetupKeys:
 		fields := fieldsOf(reflect.TypeFor[wire.KeyDeclaration]())
 		delete(fields, "ttl")
+		delete(fields, fieldReinstate)
 		return fields
 	}
 	fields := fieldsOf(reflect.TypeFor[wire.Provider]())

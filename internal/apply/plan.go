@@ -30,8 +30,9 @@ type Step struct {
 	// Accounts is the number of connected accounts that the step endangers.
 	Accounts int `json:"accounts,omitempty"`
 
-	object *object // nil if the files do not have it
-	put    bool    // more differs than the set that manages it
+	object    *object // nil if the files do not have it
+	put       bool    // more differs than the set that manages it
+	reinstate bool    // it may get a withdrawn secret
 }
 
 // Name returns the object's kind and id.
@@ -47,8 +48,14 @@ func (s Step) Adopts() bool { return s.Action == wire.SetupUnchanged && s.Set ==
 func (p *Plan) Differs() bool { return slices.ContainsFunc(p.Steps, Step.Acts) }
 
 // Plan compares the files with an installation, and changes nothing. With prune, the plan deletes the objects
-// that the files' set manages and no longer has. If the node would refuse some objects, the error is [Problems].
-func (f *Files) Plan(ctx context.Context, api *client.Client, prune bool) (*Plan, error) {
+// that the files' set manages and no longer has. reinstate is as in [wire.NewSetupPlan].
+// If the node would refuse some objects, the error is [Problems].
+func (f *Files) Plan(ctx context.Context, api *client.Client, prune bool, reinstate []string) (*Plan, error) {
+	for _, name := range reinstate {
+		if f.objects[name] == nil {
+			return nil, fmt.Errorf("%s cannot be reinstated, because the files do not have it", name)
+		}
+	}
 	installation, err := api.Installation(ctx)
 	if isNotFound(err) {
 		return nil, fmt.Errorf("the node may be of a version that cannot apply files: %w", err)
@@ -56,7 +63,7 @@ func (f *Files) Plan(ctx context.Context, api *client.Client, prune bool) (*Plan
 	if err = cmp.Or(err, f.checkTargets(installation.Name)); err != nil { // No secret has been sent yet.
 		return nil, err
 	}
-	asked := wire.NewSetupPlan{Set: f.set, Prune: prune, Objects: []wire.SetupObject{}}
+	asked := wire.NewSetupPlan{Set: f.set, Prune: prune, Reinstate: reinstate, Objects: []wire.SetupObject{}}
 	for _, o := range f.objects {
 		fields, err := json.Marshal(o.fields)
 		if err != nil {
@@ -72,6 +79,7 @@ func (f *Files) Plan(ctx context.Context, api *client.Client, prune bool) (*Plan
 	var problems Problems
 	for _, planned := range answer.Steps {
 		s := f.step(planned)
+		s.reinstate = slices.Contains(reinstate, s.Name())
 		switch {
 		case s.Action == wire.SetupCreate && s.object != nil && len(s.object.lacking) > 0:
 			for _, name := range slices.Sorted(maps.Keys(s.object.lacking)) {

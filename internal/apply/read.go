@@ -224,6 +224,9 @@ func (r *reader) readObject(kind string, m member) {
 		if kind == wire.SetupKeys && name == "ttl" {
 			r.wrong(f.key, "ttl would begin again with each run; write expires_at")
 		}
+		if name == fieldReinstate {
+			r.wrong(f.key, "reinstate would hold for each later run too; use grantd apply --reinstate once")
+		}
 		o.lines[name] = f.key.Line
 		o.fields[name] = field{r, o, name}.value(f.value, cmp.Or(types[name], anyType), 0)
 	}

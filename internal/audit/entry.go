@@ -37,6 +37,8 @@ type Entry struct {
 	From      string `json:"from,omitempty"`
 	RequestID string `json:"request_id,omitempty"`
 	Node      string `json:"node,omitempty"`
+	// KeyVersion says which value of the key was used. It is 0 until the first rotation of the key.
+	KeyVersion int `json:"key_version,omitempty"`
 
 	// Lost is how many entries a node could not keep before this one. Such an entry has no
 	// request.

@@ -27,7 +27,8 @@ func sumOf(e *Entry) uint64 {
 		request, tenant, account, user, key, subject, from string
 		generation                                         uint64
 		day                                                int64
-	}{e.Request, e.Tenant, e.Account, e.User, e.Key, e.Subject, e.From, e.Generation, e.At.Unix() / day})
+		keyVersion                                         int
+	}{e.Request, e.Tenant, e.Account, e.User, e.Key, e.Subject, e.From, e.Generation, e.At.Unix() / day, e.KeyVersion})
 }
 
 // add adds a sum, and reports whether it is new.

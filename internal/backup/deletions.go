@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"time"
 
 	"github.com/grantd/grantd/internal/audit/signature"
 	"github.com/grantd/grantd/internal/registry"
@@ -16,26 +17,43 @@ import (
 // maxReceipt is more than a deletion receipt has.
 const maxReceipt = 64 << 10
 
-// Deletions returns the tenants and users whose deletion a backup may not know: those in the named files, and
-// those in a folder; "" is none. The files are newer backups and deletion receipts. They must be
+// Ended is what has to stay ended after a restore.
+type Ended struct {
+	Customers []registry.Deleted
+	Secrets   registry.Withdrawals
+
+	secretsAsOf time.Time
+}
+
+// Add adds what another file says. A secret can be reinstated, so only the newest backup counts for secrets.
+func (e *Ended) Add(more Ended) {
+	e.Customers = append(e.Customers, more.Customers...)
+	if more.secretsAsOf.After(e.secretsAsOf) {
+		e.Secrets, e.secretsAsOf = more.Secrets, more.secretsAsOf
+	}
+}
+
+// Deletions returns what has ended, and a backup may not know: that in the named files, and
+// that in a folder; "" is none. The files are newer backups and deletion receipts. They must be
 // signed as the backup is; in the folder, others are skipped.
-func Deletions(ctx context.Context, of *Manifest, folder string, named []string) (all []registry.Deleted, err error) {
+func Deletions(ctx context.Context, of *Manifest, folder string, named []string) (all Ended, err error) {
+	all.secretsAsOf = of.EndedAt
 	for _, name := range named {
 		found, by, err := deletionsIn(ctx, name)
 		if err == nil && by != of.PublicKey {
 			err = fmt.Errorf("%w: it is signed with the key %s", ErrForeign, by)
 		}
 		if err != nil {
-			return nil, fmt.Errorf("%s: %w", name, err)
+			return Ended{}, fmt.Errorf("%s: %w", name, err)
 		}
-		all = append(all, found...)
+		all.Add(found)
 	}
 	if folder == "" {
 		return all, nil
 	}
 	entries, err := os.ReadDir(folder)
 	if err != nil {
-		return nil, err
+		return Ended{}, err
 	}
 	newest, made := "", of.EndedAt
 	for _, e := range entries {
@@ -48,7 +66,7 @@ func Deletions(ctx context.Context, of *Manifest, folder string, named []string)
 				newest, made = name, m.EndedAt
 			}
 		} else if found, by, err := deletionsIn(ctx, name); err == nil && by == of.PublicKey {
-			all = append(all, found...)
+			all.Add(found)
 		}
 	}
 	if newest == "" {
@@ -56,49 +74,55 @@ func Deletions(ctx context.Context, of *Manifest, folder string, named []string)
 	}
 	found, _, err := deletionsIn(ctx, newest) // it has all earlier ones
 	if err != nil {
-		return nil, fmt.Errorf("deletions in the newer backup %s: %w", newest, err)
+		return Ended{}, fmt.Errorf("deletions in the newer backup %s: %w", newest, err)
 	}
-	return append(all, found...), nil
+	all.Add(found)
+	return all, nil
 }
 
 // deletionsIn reads a backup or a receipt, and returns the key that has signed it.
-func deletionsIn(ctx context.Context, name string) ([]registry.Deleted, signature.Public, error) {
+func deletionsIn(ctx context.Context, name string) (Ended, signature.Public, error) {
 	f, err := os.Open(name)
 	if err != nil {
-		return nil, signature.Public{}, err
+		return Ended{}, signature.Public{}, err
 	}
 	defer func() { _ = f.Close() }()
 	info, err := f.Stat()
 	if err != nil {
-		return nil, signature.Public{}, err
+		return Ended{}, signature.Public{}, err
 	}
 	b, err := OpenFile(f)
 	if errors.Is(err, ErrNotBackup) && info.Size() <= maxReceipt {
 		text := make([]byte, info.Size())
 		if _, err := f.ReadAt(text, 0); err != nil {
-			return nil, signature.Public{}, err
+			return Ended{}, signature.Public{}, err
 		}
 		one, by, err := registry.OpenReceipt(text)
-		return []registry.Deleted{one}, by, err
+		return Ended{Customers: []registry.Deleted{one}}, by, err
 	}
 	if err != nil {
-		return nil, signature.Public{}, err
+		return Ended{}, signature.Public{}, err
 	}
 	found, err := DeletedIn(ctx, b)
 	return found, b.Manifest().PublicKey, err
 }
 
-// DeletedIn returns the tenants and users that were deleted before a backup was made.
-func DeletedIn(ctx context.Context, b Reader) ([]registry.Deleted, error) {
+// DeletedIn returns what had ended before a backup was made.
+func DeletedIn(ctx context.Context, b Reader) (Ended, error) {
 	kv := pairs{}
 	err := FromBackup(b).Pairs(ctx, MetaGroup, func(p storage.Pair) error {
 		kv.all = append(kv.all, storage.Pair{Key: append([]byte(nil), p.Key...), Value: append([]byte(nil), p.Value...), Revision: p.Revision})
 		return nil
 	})
 	if err != nil {
-		return nil, err
+		return Ended{}, err
 	}
-	return registry.DeletedTenants(kv)
+	customers, err := registry.DeletedTenants(kv)
+	if err != nil {
+		return Ended{}, err
+	}
+	secrets, err := registry.WithdrawalsIn(kv)
+	return Ended{Customers: customers, Secrets: secrets, secretsAsOf: b.Manifest().EndedAt}, err
 }
 
 // pairs are keys that can only be scanned.

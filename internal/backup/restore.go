@@ -35,8 +35,8 @@ type RestoreConfig struct {
 	// Logger and Fatal are those of the store; see storage.Options.
 	Logger *slog.Logger
 	Fatal  func(reason string)
-	// Deleted are tenants that were deleted since the backup.
-	Deleted []registry.Deleted
+	// Deleted is what has ended since the backup.
+	Deleted Ended
 	// Copied, if set, is called after each group. Calls do not overlap.
 	Copied func(groups, all int)
 }
@@ -53,6 +53,7 @@ type Restored struct {
 	Unconfirmed int
 	// Deleted are the tenants that are deleted again.
 	Deleted []string
+	Access  registry.RestoredAccess
 }
 
 const (
@@ -274,9 +275,9 @@ func (r *restorer) verify(ctx context.Context, kv *Offline) error {
 	return b.Manifest().Of(keys...)
 }
 
-// deleteAgain applies deletions that are newer than the data.
-func (r *restorer) deleteAgain(ctx context.Context, kv *Offline) error {
-	for _, d := range r.cfg.Deleted {
+// deleteAgain applies deletions and withdrawals that are newer than the data.
+func (r *restorer) deleteAgain(ctx context.Context, kv *Offline) (err error) {
+	for _, d := range r.cfg.Deleted.Customers {
 		applied, err := registry.DeleteAgain(ctx, kv, d)
 		if err != nil {
 			return fmt.Errorf("delete %q again: %w", d, err)
@@ -285,7 +286,9 @@ func (r *restorer) deleteAgain(ctx context.Context, kv *Offline) error {
 			r.done.Deleted = append(r.done.Deleted, d.String())
 		}
 	}
-	return nil
+	sealer := envelope.New(r.cfg.KEK, registry.Keysets{KV: kv})
+	r.done.Access, err = registry.WithdrawAgain(ctx, kv, sealer, r.cfg.Deleted.Secrets)
+	return err
 }
 
 func (s *Offline) skipPositions() error {

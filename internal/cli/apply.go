@@ -19,7 +19,7 @@ import (
 const exitDiffers exitStatus = 3
 
 type applyFlags struct {
-	paths                                     []string
+	paths, reinstate                          []string
 	dryRun, exitCode, prune, endanger, asJSON bool
 }
 
@@ -37,6 +37,7 @@ key. The manual's page apply.md describes the files.`,
 			fs.BoolVar(&o.exitCode, "exit-code", false, "with --dry-run, exit with status 3 if something differs")
 			fs.BoolVar(&o.prune, "prune", false, "delete the objects that an earlier run has applied, and that are no longer in the files")
 			fs.BoolVar(&o.endanger, "endanger-accounts", false, "allow changes after which connected accounts may stop working, such as another client id")
+			registerObjects(fs, &o.reinstate, "reinstate", "`object`, such as keys/worker, that may get a withdrawn secret or be made for a deleted tenant or user. Can be repeated")
 			registerJSON(fs, &o.asJSON)
 		},
 		call: o.run,
@@ -66,7 +67,7 @@ func (o *applyFlags) run(ctx context.Context, in *input, api *client.Client) err
 	if err != nil {
 		return err
 	}
-	plan, err := files.Plan(ctx, api, o.prune)
+	plan, err := files.Plan(ctx, api, o.prune, o.reinstate)
 	if err != nil {
 		return err
 	}

@@ -42,8 +42,10 @@ type pipeline struct {
 	variables map[string]string
 }
 
-func newPipeline(t *testing.T) *pipeline {
-	d := startDev(t, t.TempDir())
+func newPipeline(t *testing.T) *pipeline { return newPipelineIn(t, t.TempDir()) }
+
+func newPipelineIn(t *testing.T, data string) *pipeline {
+	d := startDev(t, data)
 	t.Cleanup(d.stop)
 	addr, _ := d.addresses()
 	p := &pipeline{t: t, file: filepath.Join(t.TempDir(), "a.yaml"), variables: map[string]string{

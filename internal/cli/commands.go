@@ -20,6 +20,7 @@ func commands() []command {
 		),
 		headed("Connect and use accounts",
 			linkCommand(),
+			linksCommand(),
 			tokenCommand(),
 			callCommand(),
 			runCommand(),

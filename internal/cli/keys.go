@@ -16,8 +16,8 @@ import (
 func keysCommand() command {
 	return command{
 		name:  "keys",
-		short: "create, change, rotate, mint, list and delete API keys",
-		sub:   []command{keysCreate(), keysPut(), keysRotate(), keysMint(), keysList(), keysShow(), keysDelete()},
+		short: "create, change, rotate, mint, list, delete and trace API keys",
+		sub:   []command{keysCreate(), keysPut(), keysRotate(), keysMint(), keysList(), keysShow(), keysDelete(), keysTrace()},
 	}
 }
 
@@ -174,7 +174,7 @@ func policy(k wire.Key) string {
 func keysDelete() command {
 	return deletion("delete an API key; it stops working at once on every node that is connected to the cluster", (*input).confirmOnTerminal,
 		func(id string) string {
-			return "End the key " + id + "? Programs that use it are refused at once, and it cannot be made again."
+			return "End the key " + id + "? Programs that use it are refused at once, its links end, and its value is withdrawn."
 		},
 		(*client.Client).DeleteKey)
 }

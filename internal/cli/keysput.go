@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/grantd/grantd/client"
@@ -16,14 +17,19 @@ const keyValueHelp = `To choose the key's value, put it into $` + envKeyValue + 
 
 // keyValueFlags are the flags of the commands that can give a key a value.
 type keyValueFlags struct {
-	overlap       string
-	stdin, asJSON bool
+	overlap                  string
+	stdin, reinstate, asJSON bool
 }
 
 func (o *keyValueFlags) register(fs *flag.FlagSet) {
 	fs.StringVar(&o.overlap, "overlap", "", "`time` for which a replaced value still works; 0s also ends an overlap that is under way (default 24h)")
 	fs.BoolVar(&o.stdin, "value-stdin", false, "read the key's value from standard input")
+	registerReinstate(fs, &o.reinstate)
 	registerJSON(fs, &o.asJSON)
+}
+
+func registerReinstate(fs *flag.FlagSet, reinstate *bool) {
+	fs.BoolVar(reinstate, "reinstate", false, "accept a secret that is withdrawn, because it was deleted or replaced before")
 }
 
 // run calls write with the value that the user has chosen, if any. Standard output gets only a generated value.
@@ -82,7 +88,7 @@ func keysPut() command {
 				d.ExpiresAt = wire.Time{}
 			}
 			return o.run(in, func(value wire.Secret) (wire.CreatedKey, error) {
-				d.Secret, d.Overlap = value, o.overlap
+				d.Secret, d.Overlap, d.Reinstate = value, o.overlap, o.reinstate
 				return api.PutKey(ctx, in.arg(), d)
 			})
 		},
@@ -99,7 +105,7 @@ func keysRotate() command {
 		flags: o.register,
 		call: func(ctx context.Context, in *input, api *client.Client) error {
 			return o.run(in, func(value wire.Secret) (wire.CreatedKey, error) {
-				return api.RotateKey(ctx, in.arg(), wire.KeyRotation{Secret: value, Overlap: o.overlap})
+				return api.RotateKey(ctx, in.arg(), wire.KeyRotation{Secret: value, Overlap: o.overlap, Reinstate: o.reinstate})
 			})
 		},
 	}
@@ -111,6 +117,9 @@ func keysShow() command {
 			{"key", k.ID}, {"name", k.Name}, {"tenant", k.Tenant}, {"user", k.User}, {"agent", k.Agent},
 			{"integrations", words(k.Integrations)}, {"accounts", allOr(k.Accounts)}, {"permissions", words(k.Permissions)}, {"allowed", policy(k)},
 			{"created", when(k.CreatedAt)}, {"expires", when(k.ExpiresAt)}, {"last used", when(k.LastUsedAt)},
+		}
+		if k.Version > 0 {
+			rows = append(rows, []string{"version", strconv.Itoa(k.Version)})
 		}
 		if p := k.Previous; p != nil {
 			rows = append(rows, []string{"previous value until", when(p.ExpiresAt)}, []string{"previous value last used", when(p.LastUsedAt)})

@@ -44,7 +44,7 @@ restore while the old cluster is running. When the old cluster is gone for good,
 		flags: func(fs *flag.FlagSet) {
 			fs.StringVar(&o.data, "data", serveDataDir, "the new data `directory`, which must not contain a store yet")
 			fs.StringVar(&o.kek, "kek", "", "`URI` of the key-encryption key, as in seal.kek (default: kek.json in the new directory that --data names, or else in the old data directory that you restore from)")
-			fs.Func("deleted", "`file` that proves that tenants were deleted later, so that they stay deleted: a deletion receipt or a newer backup. Files in the same folder as the backup that you restore are found without this flag. Can be repeated", func(file string) error {
+			fs.Func("deleted", "`file` that proves that tenants were deleted or secrets withdrawn later, so that they stay so: a deletion receipt or a newer backup. Files in the same folder as the backup that you restore are found without this flag. Can be repeated", func(file string) error {
 				o.deleted = append(o.deleted, file)
 				return nil
 			})
@@ -102,7 +102,7 @@ func (o *restoreOptions) fromBucket(ctx context.Context, in *input) error {
 		if err != nil {
 			return err
 		}
-		deleted = append(deleted, since...)
+		deleted.Add(since)
 	}
 	return o.restore(ctx, in, r.Address().String(), r, backup.RestoreConfig{Deleted: deleted})
 }
@@ -150,7 +150,7 @@ func (o *restoreOptions) fromNodes(ctx context.Context, in *input) error {
 		text += fmt.Sprintf("The last %d changes may not have been confirmed to their callers.\n", done.Unconfirmed)
 	}
 	copied, failed := o.copyKeys(keysIn)
-	_, err = fmt.Fprintln(in.Stdout, text+"If there were other nodes, changes that only they had are missing.\n"+copied+next(done))
+	_, err = fmt.Fprintln(in.Stdout, text+"If there were other nodes, changes that only they had are missing.\n"+describeAccess(done)+copied+next(done))
 	return errors.Join(failed, err)
 }
 
@@ -167,7 +167,7 @@ func (o *restoreOptions) restore(ctx context.Context, in *input, name string, r 
 	if len(done.Deleted) > 0 {
 		text += "Deleted again: " + plain(strings.Join(done.Deleted, ", ")) + ".\n"
 	}
-	_, err = fmt.Fprintln(in.Stdout, text+next(done))
+	_, err = fmt.Fprintln(in.Stdout, text+describeAccess(done)+next(done))
 	return err
 }
 

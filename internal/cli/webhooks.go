@@ -90,6 +90,7 @@ The command always enables the webhook, even one that was disabled, unless you a
 			fs.StringVar(&integrations, "integrations", "", "`ids` of integrations whose events the webhook receives, separated by commas (default: all)")
 			fs.BoolVar(&disabled, "disabled", false, "disable the webhook. Events that occur while it is disabled are never sent to it")
 			fs.StringVar(&n.Overlap, "overlap", "", "`time` for which a secret that you replace signs as well (default 24h)")
+			registerReinstate(fs, &n.Reinstate)
 			fs.BoolVar(&stdin, "secret-stdin", false, "read the signing secret from standard input")
 			registerJSON(fs, &asJSON)
 		},
@@ -186,14 +187,15 @@ func webhooksDelete() command {
 
 func webhooksRotate() command {
 	var (
-		overlap time.Duration
-		stdin   bool
-		asJSON  bool
+		overlap          time.Duration
+		stdin, reinstate bool
+		asJSON           bool
 	)
 	return hookCommand(command{
 		name: "rotate", short: "give a webhook a new signing secret", long: hookSecretHelp,
 		flags: func(fs *flag.FlagSet) {
 			registerDuration(fs, &overlap, "overlap", 24*time.Hour, "`time` for which deliveries are signed with the old secret as well")
+			registerReinstate(fs, &reinstate)
 			fs.BoolVar(&stdin, "secret-stdin", false, "read the signing secret from standard input")
 			registerJSON(fs, &asJSON)
 		},
@@ -203,7 +205,7 @@ func webhooksRotate() command {
 			return err
 		}
 		in.announce()
-		w, err := api.RotateWebhook(ctx, h, wire.Rotation{Overlap: overlap.String(), Secret: secret})
+		w, err := api.RotateWebhook(ctx, h, wire.Rotation{Overlap: overlap.String(), Secret: secret, Reinstate: reinstate})
 		if err != nil {
 			return err
 		}

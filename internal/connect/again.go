@@ -39,6 +39,9 @@ func (c *Connect) startAgain(ctx context.Context, name, secret, browser string) 
 	if f == nil || !isSecret(browser) || !matches(f.Browser, "browser", browser) {
 		return Started{}, ErrNoLink
 	}
+	if err := c.checkNotEnded(r); err != nil {
+		return Started{}, err
+	}
 	if now := time.Now(); !r.mayStartAgain(f, now) {
 		if now.Before(r.againUntil()) {
 			return Started{}, ErrUsed

@@ -31,6 +31,7 @@ const (
 	OutcomeNotInstalled  Outcome = "not_installed"   // the person asked an administrator to install the app
 	OutcomeNotStored     Outcome = "not_stored"      // the grant could not be stored
 	OutcomeChanged       Outcome = "account_changed" // see [ErrAccountChanged]
+	OutcomeEnded         Outcome = "link_ended"      // see [ErrEnded]
 	OutcomeLate          Outcome = "flow_expired"    // the person was at the provider for too long
 	OutcomeInterrupted   Outcome = "interrupted"     // the node that had the answer is gone
 
@@ -112,6 +113,7 @@ func (c *Connect) Finish(ctx context.Context, integration string, params url.Val
 	r, err := c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
 		v.integration, _ = c.integration(r.Integration)
 		v.misdirected = v.at != "" && v.at != r.Integration || v.integration.OwnCallback != (v.at != "")
+		v.ended = errors.Is(c.checkNotEnded(r), ErrEnded)
 		return v.judge(r)
 	})
 	if errors.Is(err, ErrNoLink) {
@@ -156,6 +158,7 @@ type verdict struct {
 	// misdirected reports whether the answer came to a redirect URI that the integration's
 	// server does not have. Another server made it then (RFC 9700 section 4.4.2.2).
 	misdirected bool
+	ended       bool // see [ErrEnded]
 
 	outcome         Outcome
 	reason          string
@@ -253,6 +256,8 @@ func (v *verdict) outcomeOf(f *flow) (Outcome, string) {
 	switch {
 	case f.Step == stepTaken:
 		return OutcomeInterrupted, "" // the code may be used already
+	case v.ended:
+		return OutcomeEnded, ""
 	case !v.now.Before(f.ExpiresAt):
 		return OutcomeLate, ""
 	case v.misdirected || !v.issuerMatches(f):
@@ -374,5 +379,5 @@ func (v *verdict) mayStartAgain(r *record) bool {
 	if v.outcome == OutcomeDone {
 		f.Step = stepDone
 	}
-	return v.outcome != OutcomeChanged && r.mayStartAgain(&f, v.now)
+	return v.outcome != OutcomeChanged && v.outcome != OutcomeEnded && r.mayStartAgain(&f, v.now)
 }

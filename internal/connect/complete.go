@@ -97,21 +97,28 @@ func (c *Connect) nameAsProvider(ctx context.Context, what *model.Import) {
 }
 
 // accept stores the account that a person agreed to.
-func (c *Connect) accept(ctx context.Context, r *record, in model.Import) (model.Account, Outcome) {
-	a, err := c.storeAccount(ctx, in)
+func (c *Connect) accept(ctx context.Context, name string, r *record, in model.Import) (model.Account, Outcome) {
+	a, err := c.storeAccount(ctx, name, in)
 	switch {
 	case errors.Is(err, model.ErrOtherIdentity):
 		return model.Account{}, OutcomeOtherIdentity
 	case errors.Is(err, model.ErrExists):
-		if err := c.revoke(ctx, r, in); err != nil {
-			c.log.Warn("a grant that its account has refused could not be discarded", "account", in.Ref.String(), "err", err)
-		}
+		c.revokeRefused(ctx, r, in)
 		return model.Account{}, OutcomeChanged
+	case errors.Is(err, ErrEnded):
+		c.revokeRefused(ctx, r, in)
+		return model.Account{}, OutcomeEnded
 	case err != nil:
 		c.log.Error("account could not be stored after a person's consent", "account", in.Ref.String(), "err", err)
 		return model.Account{}, OutcomeNotStored
 	}
 	return a, OutcomeDone
+}
+
+func (c *Connect) revokeRefused(ctx context.Context, r *record, in model.Import) {
+	if err := c.revoke(ctx, r, in); err != nil {
+		c.log.Warn("a grant that no account gets could not be discarded", "account", in.Ref.String(), "err", err)
+	}
 }
 
 // imported returns the account that a grant makes.
@@ -143,19 +150,4 @@ func imported(r *record, variables map[string]string, g model.Grant, now time.Ti
 		in.RefreshExpiresAt = now.Add(g.RefreshExpiresIn)
 	}
 	return in
-}
-
-// storeAccount stores the account. It tries again while the shard has no owner that can
-// commit: the code is used, so there is no other way to get the grant. Importing the same
-// credentials twice is harmless.
-func (c *Connect) storeAccount(ctx context.Context, in model.Import) (a model.Account, err error) {
-	for {
-		err = retryWrite(ctx, func() (err error) {
-			a, _, err = c.accounts.Import(ctx, in)
-			return err
-		})
-		if err == nil || !isTemporary(err) || ctx.Err() != nil {
-			return a, err
-		}
-	}
 }

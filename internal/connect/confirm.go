@@ -19,8 +19,8 @@ var (
 	ErrNotHeld = errors.New("the link no longer holds a grant")
 )
 
-// Reasons why a held grant is dropped, besides [OutcomeOtherIdentity] and [OutcomeNotStored]. They are those of
-// the event link:failed.
+// Reasons why a held grant is dropped, besides [OutcomeOtherIdentity], [OutcomeEnded] and [OutcomeNotStored]. They
+// are those of the event link:failed.
 const (
 	reasonWrongUser    = "wrong_user"
 	reasonNotConfirmed = "not_confirmed"
@@ -144,6 +144,8 @@ func (c *Connect) storeHeld(ctx context.Context, name string, r *record) (model.
 		return a, nil
 	case errors.Is(err, model.ErrOtherIdentity):
 		reason = OutcomeOtherIdentity
+	case errors.Is(err, ErrEnded):
+		reason, err = OutcomeEnded, ErrNotHeld
 	case errors.Is(err, model.ErrExists), errors.Is(err, model.ErrInvalid), errors.Is(err, model.ErrDisconnected):
 	default:
 		return a, err
@@ -165,7 +167,7 @@ func (c *Connect) importHeld(ctx context.Context, name string, r *record) (model
 	if err != nil {
 		return model.Account{}, err
 	}
-	return c.storeAccount(ctx, in)
+	return c.storeAccount(ctx, name, in)
 }
 
 // dropAt drops and discards the grant of a link, unless the link has left a step by now.

@@ -59,6 +59,7 @@ type Config struct {
 	KV           KV
 	Sealer       Sealer
 	Integrations Integrations
+	Authority    Authority
 	Accounts     Accounts
 	Provider     Provider
 	// PublicURL is the base of links and of the callback, without a slash at its end.
@@ -77,6 +78,7 @@ type Connect struct {
 	kv           KV
 	sealer       Sealer
 	integrations Integrations
+	authority    Authority
 	accounts     Accounts
 	provider     Provider
 	public       string
@@ -96,7 +98,7 @@ type Connect struct {
 // New returns a Connect. It starts nothing.
 func New(c Config) *Connect {
 	return &Connect{
-		kv: c.KV, sealer: c.Sealer, integrations: c.Integrations, accounts: c.Accounts, provider: c.Provider,
+		kv: c.KV, sealer: c.Sealer, integrations: c.Integrations, authority: c.Authority, accounts: c.Accounts, provider: c.Provider,
 		public: strings.TrimSuffix(c.PublicURL, "/"), insecure: insecure(c.PublicURL), log: c.Logger, maxLinks: cmp.Or(c.MaxLinks, MaxLinks), checkImport: c.CheckImport,
 		countedEach: make(map[string]int), clock: clock.New(),
 	}

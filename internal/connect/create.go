@@ -12,6 +12,7 @@ import (
 
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/access"
 )
 
 // NewLink is a request for a link.
@@ -33,10 +34,13 @@ type NewLink struct {
 	TTL        time.Duration // 0: [DefaultTTL]
 	// AllowOtherIdentity allows that another user of the provider replaces the present one.
 	AllowOtherIdentity bool
+	// Origin is that of the caller. The link ends with the key that makes it.
+	Origin access.Origin
 }
 
 // Created is a new link.
 type Created struct {
+	ID        string
 	URL       model.Secret
 	ExpiresAt time.Time
 }
@@ -75,7 +79,7 @@ func (c *Connect) Create(ctx context.Context, n NewLink) (Created, error) {
 	if err != nil {
 		return Created{}, err
 	}
-	return Created{URL: model.NewSecret(c.public + "/connect/" + secret), ExpiresAt: r.ExpiresAt}, nil
+	return Created{ID: IDOf(secret), URL: model.NewSecret(c.public + "/connect/" + secret), ExpiresAt: r.ExpiresAt}, nil
 }
 
 func missingEndpoint(name string, in integration) error {
@@ -131,11 +135,16 @@ func (c *Connect) newRecord(ctx context.Context, n NewLink, in integration, now 
 	if err := in.checkRequirements(n.Variables, len(scopes) > 0); err != nil {
 		return nil, err
 	}
+	revocations, err := c.authority.Revocations()
+	if err != nil {
+		return nil, err
+	}
 	return &record{
 		Tenant: n.Ref.Tenant, Account: n.Ref.ID, DisplayName: n.DisplayName, Integration: n.Integration, Scopes: scopes, Variables: n.Variables,
 		User: cmp.Or(n.User, old.User), Labels: n.Labels, ConfirmURL: confirm,
 		ReturnURL: back, AllowOtherIdentity: n.AllowOtherIdentity, Active: old.State == model.StateActive,
 		CreatedAt: now, ExpiresAt: now.Add(n.TTL), KeepUntil: now.Add(n.TTL + keepAfter),
+		Origin: n.Origin, LastRevocation: revocations.Last(n.Ref, n.Integration),
 	}, nil
 }
 

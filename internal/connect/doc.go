@@ -26,6 +26,7 @@
 // account. record.go has the stored form of a link, room.go limits how many there are,
 // sweep.go removes old ones. enter.go takes values that people enter, address.go reads the hosts among
 // them, and login.go has the provider judge them. install.go is for apps that customers install.
+// ended.go ends a link with its key or by a revocation, and list.go lists and cancels links.
 // held.go keeps a grant until confirm.go stores or drops it.
 // device.go and poll.go are for authorizations on other devices.
 // integration.go has what links derive from an integration.

@@ -194,7 +194,7 @@ func (c *Connect) Enter(ctx context.Context, link string, f Form) (Result, error
 // notAccepted is the result if the account has not taken values that work. The link stays usable.
 func (c *Connect) notAccepted(ctx context.Context, name string, r *record, in integration, outcome Outcome) Result {
 	result := Result{Outcome: outcome, Entered: true, Product: in.DisplayName, Provider: in.ProviderName, Branding: in.Branding, Logo: ProviderLogo(in.Integration)}
-	if outcome == OutcomeOtherIdentity || outcome == OutcomeChanged {
+	if outcome == OutcomeOtherIdentity || outcome == OutcomeChanged || outcome == OutcomeEnded {
 		c.noteRefusal(ctx, name, r, string(outcome), "")
 		result.ReturnURL = back(r.ReturnURL, r.ref(), outcome.status(), string(outcome))
 	}

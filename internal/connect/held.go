@@ -85,7 +85,7 @@ func (r *record) toConfirmation(name, secret string) string {
 // instead, uses the link up, and returns no account.
 func (c *Connect) acceptOrHold(ctx context.Context, name string, r *record, in model.Import, secret string) (model.Account, Outcome) {
 	if r.ConfirmURL == "" {
-		return c.accept(ctx, r, in)
+		return c.accept(ctx, name, r, in)
 	}
 	err := c.hold(ctx, name, r, in, secret)
 	if errors.Is(err, ErrNoLink) { // its user or tenant is being deleted
@@ -94,6 +94,9 @@ func (c *Connect) acceptOrHold(ctx context.Context, name string, r *record, in m
 	switch {
 	case err == nil:
 		return model.Account{}, OutcomeDone
+	case errors.Is(err, ErrEnded):
+		c.revokeRefused(ctx, r, in)
+		return model.Account{}, OutcomeEnded
 	case errors.Is(err, ErrUsed):
 		return model.Account{}, OutcomeUsed
 	}
@@ -116,6 +119,9 @@ func (c *Connect) hold(ctx context.Context, name string, r *record, in model.Imp
 			return false, nil, nil // an earlier write succeeded after all
 		} else if now.Held != nil {
 			return false, nil, ErrUsed
+		}
+		if err := c.checkNotEnded(now); err != nil {
+			return false, nil, err
 		}
 		sealed, err := c.sealer.Seal(ctx, r.heldLabel(name), model.NewSecret(string(plain)))
 		now.UsedAt = time.Now().UTC()

@@ -139,6 +139,10 @@ func (p *poller) ask(ctx context.Context, name string, failures int) (wait time.
 	if err != nil || r.Device.Step != stepStarted {
 		return scanEvery, failures, err == nil || errors.Is(err, ErrNoLink)
 	}
+	if errors.Is(p.checkNotEnded(r), ErrEnded) {
+		p.decided(name, r, pollResult{step: stepFailed, reason: string(OutcomeEnded)}, model.Grant{})
+		return 0, 0, true
+	}
 	last := !time.Now().Before(r.ExpiresAt)
 	grant, err := p.poll(ctx, name, r)
 	h := judgePoll(err, r.Device.Interval, failures)
@@ -245,11 +249,11 @@ func (p *poller) decided(name string, r *record, h pollResult, grant model.Grant
 	defer cancel()
 	switch h.step {
 	case stepDone:
-		if _, outcome := p.accept(ctx, r, imported(r, r.Variables, grant, time.Now())); outcome != OutcomeDone {
+		if _, outcome := p.accept(ctx, name, r, imported(r, r.Variables, grant, time.Now())); outcome != OutcomeDone {
 			h.step, h.reason = stepFailed, string(outcome)
 		}
 	case stepFailed, stepExpired:
-		if p.connected(ctx, r) {
+		if h.reason != string(OutcomeEnded) && p.connected(ctx, r) {
 			h.step, h.reason = stepDone, ""
 		}
 	}

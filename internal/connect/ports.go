@@ -5,6 +5,7 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry"
+	"github.com/grantd/grantd/internal/registry/access"
 )
 
 // KV is the replicated store, see registry.KV. Methods may be called
@@ -33,10 +34,17 @@ type Integrations interface {
 	Integration(id string) (*registry.Integration, bool)
 }
 
+// Authority says what has ended since a link was made. A registry.Registry is one.
+type Authority interface {
+	HasEnded(access.Maker) bool
+	Revocations() (registry.Revocations, error)
+}
+
 // Accounts stores accounts. Errors are those of package model.
 type Accounts interface {
 	Account(ctx context.Context, ref model.Ref) (model.Account, error)
 	Import(ctx context.Context, in model.Import) (a model.Account, created bool, err error)
+	Disconnect(ctx context.Context, ref model.Ref, revoke model.Revoke) (model.Account, error)
 	// Discard revokes a grant that will never be imported, unless an account holds it.
 	Discard(ctx context.Context, in model.Import) error
 	// NoteLinkFailure adds a line to the history of an existing account that says why a person

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/internal/time/retry"
 )
 
@@ -33,6 +34,12 @@ type record struct {
 	User               string            `json:"user,omitempty"`
 	Labels             map[string]string `json:"labels,omitempty"`
 	ConfirmURL         string            `json:"confirm_url,omitempty"`
+	// Origin says who has made the link. LastRevocation is the time of the last mass revocation before that
+	// which covered the account. Later ones are compared with it and not with CreatedAt, because nodes' clocks differ.
+	Origin         access.Origin `json:"origin,omitempty"`
+	LastRevocation time.Time     `json:"last_revocation,omitzero"`
+	// Cancelled is the reason for which the link was cancelled, if it was.
+	Cancelled string `json:"cancelled,omitempty"`
 	// Held is set once a link with a ConfirmURL has brought a grant.
 	Held *held `json:"held,omitempty"`
 	// Active reports whether the account was active when the record was made.

@@ -97,6 +97,7 @@ type accounts struct {
 	// noted are the ends of links in the histories of existing accounts.
 	noted     []string
 	discarded []model.Import
+	importing func() // runs during an import; may be nil
 }
 
 // Account implements Accounts.
@@ -113,6 +114,9 @@ func (a *accounts) Account(_ context.Context, ref model.Ref) (model.Account, err
 func (a *accounts) Import(_ context.Context, in model.Import) (model.Account, bool, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
+	if a.importing != nil {
+		a.importing()
+	}
 	if len(a.fail) > 0 {
 		err := a.fail[0]
 		a.fail = a.fail[1:]
@@ -244,6 +248,8 @@ type rig struct {
 	protocol     *protocol
 	provider     *strict.Provider
 	integrations map[string]registry.Integration
+	endedKey     string
+	revocations  registry.Revocations
 }
 
 // Integration implements Integrations.
@@ -311,7 +317,7 @@ func (r *rig) node() *Connect {
 
 func (r *rig) nodeOf(s Sealer) *Connect {
 	return New(Config{
-		KV: r.kv, Sealer: s, Integrations: r, Accounts: r.accounts, Provider: r.protocol, PublicURL: public, Logger: slog.New(slog.DiscardHandler), MaxLinks: 40_000,
+		KV: r.kv, Sealer: s, Integrations: r, Authority: r, Accounts: r.accounts, Provider: r.protocol, PublicURL: public, Logger: slog.New(slog.DiscardHandler), MaxLinks: 40_000,
 	})
 }
 

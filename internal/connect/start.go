@@ -54,7 +54,7 @@ type Variable struct {
 }
 
 // Look returns what a link asks for. It does not use the link up. Errors: ErrNoLink,
-// ErrExpired, ErrUsed, ErrAccountChanged, and model.ErrMisconfigured if the integration was deleted.
+// ErrExpired, ErrUsed, ErrEnded, ErrAccountChanged, and model.ErrMisconfigured if the integration was deleted.
 func (c *Connect) Look(ctx context.Context, link string) (View, error) {
 	r, in, err := c.open(ctx, link)
 	if err != nil {
@@ -115,9 +115,12 @@ func (c *Connect) open(ctx context.Context, link string) (*record, integration, 
 	if err != nil {
 		return nil, integration{}, err
 	}
-	switch {
+	switch ended := c.checkNotEnded(r); {
 	case !r.UsedAt.IsZero():
 		return nil, integration{}, ErrUsed
+	case ended != nil:
+		c.reportNotStarted(ctx, name, ended)
+		return nil, integration{}, ended
 	case !now.Before(r.ExpiresAt):
 		if c.clock.Wait(r.ExpiresAt) == 0 {
 			c.reportExpired(ctx, name)
@@ -156,6 +159,8 @@ func (c *Connect) reportNotStarted(ctx context.Context, name string, why error) 
 		reason = clean(f.Code)
 	} else if errors.Is(why, ErrAccountChanged) {
 		reason = string(OutcomeChanged)
+	} else if errors.Is(why, ErrEnded) {
+		reason = string(OutcomeEnded)
 	}
 	_, err := c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
 		if r.ToldNotBegun {

@@ -34,6 +34,8 @@ func (n *Node) ensureAdmin(ctx context.Context, file string, log *slog.Logger) e
 	switch {
 	case errors.Is(err, registry.ErrRetiredKey):
 		log.Warn("the admin key in this node's file was replaced by another and stays without effect; put the present admin key into the file", "file", file)
+	case errors.Is(err, registry.ErrWithdrawn):
+		log.Warn("the admin key in this node's file stays without effect; put the present admin key or a new one into the file", "file", file, "reason", err)
 	case errors.Is(err, registry.ErrHasAdminKey):
 		log.Warn("the admin key in this node's file was made because the file was missing, and stays without effect; put the cluster's admin key into the file", "file", file)
 	case err != nil:

@@ -54,7 +54,7 @@ func (core *Core) groupOf(ref model.Ref) uint16 {
 func (core *Core) auditServiceHandout(t rpc.Taking) {
 	core.Audit.Took(audit.Entry{
 		At: time.Now(), Request: "rpc " + t.Request, Tenant: t.Ref.Tenant, Account: t.Ref.ID, Generation: t.Generation,
-		User: t.Key.User, Key: t.Key.ID, Agent: t.Key.Agent, From: t.Service,
+		User: t.Key.User, Key: t.Key.ID, KeyVersion: t.Key.VersionIfRotated(), Agent: t.Key.Agent, From: t.Service,
 	})
 }
 

@@ -38,6 +38,11 @@ func (c connectAccounts) Import(ctx context.Context, in model.Import) (model.Acc
 	return c.core.Accounts().Import(ctx, in)
 }
 
+// Disconnect implements connect.Accounts.
+func (c connectAccounts) Disconnect(ctx context.Context, ref model.Ref, revoke model.Revoke) (model.Account, error) {
+	return c.core.Accounts().Disconnect(ctx, ref, revoke)
+}
+
 // Discard implements connect.Accounts.
 func (c connectAccounts) Discard(ctx context.Context, in model.Import) error {
 	return c.core.Accounts().Discard(ctx, in)
@@ -54,7 +59,7 @@ func (c connectAccounts) NoteLinkFailure(ctx context.Context, ref model.Ref, end
 // on every node. All of it works until ctx ends.
 func (core *Core) startConnect(ctx context.Context, c CoreConfig) {
 	core.Connect = connect.New(connect.Config{
-		KV: linkKV{core.Member.WriteThrough(), core.host.KV()}, Sealer: core.Sealer, Integrations: core.Registry,
+		KV: linkKV{core.Member.WriteThrough(), core.host.KV()}, Sealer: core.Sealer, Integrations: core.Registry, Authority: core.Registry,
 		Accounts: connectAccounts{core}, Provider: core.grants, PublicURL: c.PublicURL, CheckImport: core.checkImport, Logger: c.Logger,
 	})
 	core.background.Go(func() { core.Connect.Sweep(ctx, core.Member.LeadsMeta) })

@@ -56,7 +56,7 @@ func (core *Core) checkSetupKnown() error {
 // services answer other nodes and services about accounts and deliveries.
 func (core *Core) services() rpc.Services {
 	return rpc.Services{
-		Owned: replicaReader{core.Actors, core}, Fates: core.Actors, Took: core.auditServiceHandout, Routed: core.Accounts(), Keys: apiKeys{core},
+		Owned: replicaReader{core.Actors, core}, Fates: core.Actors, Took: core.auditServiceHandout, Routed: core.callersAccounts(), Keys: apiKeys{core},
 		Answerers: []rpc.Answerer{core.auditParcels(), core.auditPages(), core.deliveries(), core.replays(), core.reports(), core.sealedCounts(), core.exports(), core.integrationChecks(), core.cancellations()},
 		Snapshots: core,
 		Cursors:   core.cursors(), Rates: core.rates,

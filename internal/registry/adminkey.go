@@ -46,7 +46,7 @@ func (r *Registry) EnsureAdmin(ctx context.Context, text model.Secret, permissio
 }
 
 // PutAdmin makes k the admin key of all tenants and retires the previous one. Calling it
-// again changes nothing. It refuses a retired key with [ErrRetiredKey], unless
+// again changes nothing. It refuses a retired key with [ErrRetiredKey] and a withdrawn one with [ErrWithdrawn], unless
 // k.Replaces names the present key.
 func (r *Registry) PutAdmin(ctx context.Context, k AdminKey, permissions []string) error {
 	if err := checkAdminText(k.Text); err != nil {
@@ -60,7 +60,7 @@ func (r *Registry) PutAdmin(ctx context.Context, k AdminKey, permissions []strin
 		made := newKey(key, k.Text)
 		value, rev, err := r.kv.Get(prefixKey + AdminKeyID)
 		if errors.Is(err, model.ErrNotFound) {
-			return r.putKey(ctx, made, 0)
+			return r.takeFileKey(ctx, k, func() error { return r.putKey(ctx, made, 0) })
 		}
 		if err != nil {
 			return err
@@ -105,10 +105,23 @@ func (r *Registry) replaceAdmin(ctx context.Context, k AdminKey, made, stored *k
 		}
 		return ErrRetiredKey
 	}
-	if err := r.retireAdmin(ctx, h, historyRev, made, present); err != nil {
-		return err
+	return r.takeFileKey(ctx, k, func() error {
+		if err := r.retireAdmin(ctx, h, historyRev, made, present); err != nil {
+			return err
+		}
+		return r.putKey(ctx, made, rev)
+	})
+}
+
+// takeFileKey calls write, which makes the key of a file the admin key. It refuses a withdrawn key, unless the
+// file names the key that it replaces.
+func (r *Registry) takeFileKey(ctx context.Context, k AdminKey, write func() error) error {
+	if k.Replaces.IsZero() {
+		if err := r.checkNotWithdrawn(hashOf(k.Text)); err != nil {
+			return err
+		}
 	}
-	return r.putKey(ctx, made, rev)
+	return r.reinstating(ctx, hashOf(k.Text), write)
 }
 
 // file returns the key with hashes in place of texts.

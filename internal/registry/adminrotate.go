@@ -56,6 +56,14 @@ func (r *Registry) RotateAdmin(ctx context.Context, text model.Secret, overlap t
 		case h.IsRetired(made.hashText()):
 			return invalid("this key was the admin key before; choose a new one")
 		}
+		if err := r.checkNotWithdrawn(made.hash); errors.Is(err, ErrWithdrawn) {
+			return invalid("%s; choose a new one", err)
+		} else if err != nil {
+			return err
+		}
+		if err := r.withdraw(ctx, present.hash, withdrawal{At: time.Now().Add(overlap).UTC(), Pool: present.pool()}); err != nil {
+			return err
+		}
 		if until, err = r.keepPreviousAdmin(ctx, present, overlap); err != nil {
 			return err
 		}
@@ -74,16 +82,14 @@ func (r *Registry) RotateAdmin(ctx context.Context, text model.Secret, overlap t
 // keepPreviousAdmin stores the present admin key as an API key with an end. Without an overlap
 // it removes the one that may be there.
 func (r *Registry) keepPreviousAdmin(ctx context.Context, present *keyEntry, overlap time.Duration) (until time.Time, err error) {
+	if overlap <= 0 {
+		if err := r.DeleteKey(ctx, PreviousAdminKeyID); !errors.Is(err, model.ErrNotFound) {
+			return until, err
+		}
+		return until, nil
+	}
 	_, rev, err := r.kv.Get(prefixKey + PreviousAdminKeyID)
 	if err != nil && !errors.Is(err, model.ErrNotFound) {
-		return until, err
-	}
-	if overlap <= 0 {
-		if rev != 0 {
-			err = r.kv.Delete(ctx, prefixKey+PreviousAdminKeyID, rev)
-		} else {
-			err = nil
-		}
 		return until, err
 	}
 	k := *present

@@ -20,6 +20,9 @@
 //   - mint.go makes keys for one task, which are not stored.
 //   - keyuse.go records the last use of a key without a write for each request.
 //   - adminrotate.go replaces the admin key.
+//   - withdrawn.go keeps ended secrets from coming back. keyend.go and webhookend.go say which ones end with a
+//     change, and withdrawagain.go ends them in a restored store.
+//   - trace.go finds what a leaked key has made.
 //   - own.go lets a tenant's own integration take the place of the common one.
 //   - user.go ends the sessions of a deleted user.
 package registry

@@ -63,9 +63,10 @@ type storedKey struct {
 	PolicyHash  string `json:"policy_sha256,omitempty"`
 	UserHash    string `json:"user_sha256,omitempty"`
 	// RequireUserHash is, in the same way, the hash of a key with RequireUser.
-	RequireUserHash string    `json:"require_user_sha256,omitempty"`
-	CreatedAt       time.Time `json:"created_at"`
-	CreatedBy       string    `json:"created_by,omitempty"`
+	RequireUserHash string        `json:"require_user_sha256,omitempty"`
+	CreatedAt       time.Time     `json:"created_at"`
+	CreatedBy       string        `json:"created_by,omitempty"`
+	Origin          access.Origin `json:"origin,omitempty"`
 	// Declared takes the place of all the hashes above. An older node would not end the minted keys of a changed key.
 	Declared *storedDeclaration `json:"declared,omitempty"`
 }
@@ -79,6 +80,9 @@ func (k *keyEntry) encode() ([]byte, error) {
 		Name: k.Name, Tenant: k.Tenant, Integrations: k.Integrations, Permissions: k.Permissions,
 		Accounts: accounts, Agent: k.Agent, ExpiresAt: k.ExpiresAt, Allow: k.Allow, MCPTools: k.MCPTools, MaxRate: k.MaxRate,
 		User: k.User, ConfirmURL: k.ConfirmURL, CreatedAt: k.CreatedAt, CreatedBy: k.CreatedBy,
+	}
+	if k.Origin.Maker().Version > 0 { // Otherwise it is derived from CreatedBy.
+		s.Origin = k.Origin
 	}
 	switch {
 	case k.declared:
@@ -107,8 +111,11 @@ func decodeKey(id string, b []byte) (*keyEntry, error) {
 	k := &keyEntry{Key: access.Key{
 		ID: id, Name: s.Name, Tenant: s.Tenant, User: s.User, ConfirmURL: s.ConfirmURL, Integrations: s.Integrations, Permissions: s.Permissions,
 		Agent: s.Agent, CreatedAt: s.CreatedAt, CreatedBy: s.CreatedBy, ExpiresAt: s.ExpiresAt, Allow: s.Allow, MCPTools: s.MCPTools, MaxRate: s.MaxRate,
-		RequireUser: s.RequireUserHash != "",
+		RequireUser: s.RequireUserHash != "", Origin: s.Origin,
 	}}
+	if k.Origin == nil && k.CreatedBy != "" {
+		k.Origin = access.Origin{{Key: k.CreatedBy, At: k.CreatedAt}}
+	}
 	for _, name := range s.Accounts {
 		ref, err := model.ParseRef(name)
 		if err != nil {
@@ -250,7 +257,7 @@ func (r *Registry) CreateKey(ctx context.Context, k access.Key) (*access.Key, mo
 	if err != nil {
 		return nil, model.Secret{}, err
 	}
-	r.dropExpiredKeys(ctx)
+	r.dropExpiredKeys(ctx, k.Tenant)
 	if err := r.checkRoomForKey(k.Tenant); err != nil {
 		return nil, model.Secret{}, err
 	}
@@ -289,23 +296,6 @@ func newKey(k access.Key, text model.Secret) *keyEntry {
 
 func hashOf(text model.Secret) [sha256.Size]byte { return sha256.Sum256([]byte(text.Reveal())) }
 
-// dropAtOnce is how many expired keys are removed when a new key is made. More than one
-// keeps them from piling up; few keep the request fast.
-const dropAtOnce = 4
-
-// dropExpiredKeys removes some of the expired keys. A key that cannot be removed now is
-// tried again another time: it no longer gives access.
-func (r *Registry) dropExpiredKeys(ctx context.Context) {
-	now, left := time.Now(), dropAtOnce
-	r.keys.Range(func(_, v any) bool {
-		if k := v.(*keyEntry); k.Expired(now) {
-			_ = r.remove(ctx, prefixKey+k.ID)
-			left--
-		}
-		return left > 0
-	})
-}
-
 func (r *Registry) putKey(ctx context.Context, k *keyEntry, expect uint64) error {
 	b, err := k.encode()
 	if err != nil {
@@ -316,15 +306,6 @@ func (r *Registry) putKey(ctx context.Context, k *keyEntry, expect uint64) error
 	}
 	r.catchUp(ctx, prefixKey+k.ID)
 	return nil
-}
-
-// DeleteKey ends a key, or fails with model.ErrNotFound. The admin key is replaced
-// in its file instead.
-func (r *Registry) DeleteKey(ctx context.Context, id string) error {
-	if id == AdminKeyID {
-		return invalid("the admin key cannot be deleted; replace it with grantd admin-key rotate")
-	}
-	return r.remove(ctx, prefixKey+id)
 }
 
 // same reports whether two keys have the same text and permissions.

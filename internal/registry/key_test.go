@@ -209,7 +209,7 @@ func TestExpiredKeyIsRefusedAndRemoved(t *testing.T) {
 		r := open(t, kv, nil)
 		spec := keySpec()
 		spec.Agent, spec.Accounts = "bot", []model.Ref{{Tenant: "acme", ID: "crm"}}
-		spec.ExpiresAt = time.Now().Add(time.Minute)
+		spec.ExpiresAt, spec.Permissions = time.Now().Add(time.Minute), []string{wire.PermTokensRead}
 		made, text, err := r.CreateKey(t.Context(), spec)
 		if err != nil {
 			t.Fatal(err)

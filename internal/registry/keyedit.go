@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"math/rand/v2"
 	"regexp"
 	"time"
 
@@ -20,10 +21,14 @@ type KeyChange struct {
 	Text, Fresh model.Secret
 	// Overlap is how long a replaced value still works. Zero also ends an overlap that is under way.
 	Overlap time.Duration
+	// Reinstate accepts a Text that is withdrawn.
+	Reinstate bool
+	// Origin is that of the caller.
+	Origin access.Origin
 }
 
 // PutKey makes, changes or rotates the key with an id. It writes nothing if nothing differs.
-// Errors: model.ErrInvalid with a reason, those of c.Spec, and those of the KV.
+// Errors: model.ErrInvalid with a reason, [ErrWithdrawn], [ErrReplacedValue], those of c.Spec, and those of the KV.
 func (r *Registry) PutKey(ctx context.Context, id string, c KeyChange) (k *access.Key, created bool, err error) {
 	err = retryConflicts(ctx, func() error {
 		old, rev, err := r.readKey(id)
@@ -34,10 +39,19 @@ func (r *Registry) PutKey(ctx context.Context, id string, c KeyChange) (k *acces
 		if err != nil {
 			return err
 		}
-		if k, created = &next.Key, old == nil; !created && sameJSON(old.Key, next.Key) {
-			return nil
+		k, created = &next.Key, old == nil
+		if !created {
+			if sameJSON(old.Key, next.Key) {
+				return nil
+			}
+			if err := r.withdrawValues(ctx, old, next); err != nil {
+				return err
+			}
+			if next.hash == old.hash { // A deletion that is under way may have withdrawn it.
+				return r.putKey(ctx, next, rev)
+			}
 		}
-		return r.putKey(ctx, next, rev)
+		return r.reinstating(ctx, next.hash, func() error { return r.putKey(ctx, next, rev) })
 	})
 	return k, created, err
 }
@@ -96,21 +110,33 @@ func (r *Registry) changedKey(id string, old *keyEntry, c KeyChange) (*keyEntry,
 		return nil, err
 	}
 	next := newKey(spec, c.Text)
-	next.ID, next.declared = id, true
+	next.ID, next.declared, next.Origin = id, true, c.Origin
+	reinstated := false
 	switch {
 	case c.Text.IsZero() && old == nil:
 		next.hash = hashOf(c.Fresh)
 	case c.Text.IsZero():
 		next.hash = old.hash
 	case old == nil || next.hash != old.hash:
-		if err := r.checkKeyText(id, c.Text); err != nil {
+		if err := cmp.Or(r.CheckMayReplace(c.Origin, id), r.checkKeyText(id, c.Text)); err != nil {
+			return nil, err
+		}
+		err := r.checkValueNotWithdrawn(old, next)
+		reinstated = c.Reinstate && errors.Is(err, ErrWithdrawn)
+		if err != nil && !reinstated {
 			return nil, err
 		}
 	}
+	// A value that comes back must not bring back its minted keys and sessions, so it gets another epoch.
 	if old == nil {
+		next.Epoch = rand.N(1<<30) + 1
 		return next, r.checkRoomForKey(spec.Tenant)
 	}
-	return next, next.succeed(old, c.Overlap, time.Now().UTC())
+	err = next.succeed(old, c.Overlap, time.Now().UTC())
+	if reinstated {
+		next.Epoch++
+	}
+	return next, err
 }
 
 // checkKeyText refuses a value that is weak, or that belongs to another key.
@@ -128,6 +154,7 @@ func (r *Registry) checkKeyText(id string, text model.Secret) error {
 // succeed gives k the history of the key that it replaces.
 func (k *keyEntry) succeed(old *keyEntry, overlap time.Duration, now time.Time) error {
 	k.CreatedAt, k.CreatedBy, k.Epoch = old.CreatedAt, old.CreatedBy, old.Epoch
+	k.EndedVersions = old.EndedVersions
 	k.Rotations, k.PreviousUntil, k.previous = old.Rotations, old.PreviousUntil, old.previous
 	if !k.Keeps(&old.Key) {
 		k.Epoch++
@@ -135,16 +162,20 @@ func (k *keyEntry) succeed(old *keyEntry, overlap time.Duration, now time.Time) 
 	overlapping := old.previous != nil && now.Before(old.PreviousUntil)
 	switch {
 	case k.hash == old.hash:
+		k.Origin = old.Origin
 		if overlapping && overlap == 0 {
 			k.PreviousUntil = now
 		}
 	case overlapping && overlap > 0 && k.hash != old.previous.hash:
 		return invalid("the previous value of this key works until %s, and a third value would end it; wait, or first end it with an overlap of 0s", old.PreviousUntil.Format(time.RFC3339))
 	default:
+		if old.previous != nil && k.hash == old.previous.hash { // Whoever knew the value before a rollback still does.
+			k.Origin = old.previous.Origin
+		}
 		k.Rotations, k.PreviousUntil, k.previous = old.Rotations+1, now.Add(overlap), old
 	}
 	if overlap == 0 { // Without the hash, a node whose clock is behind refuses the value too.
-		k.previous = nil
+		k.previous, k.EndedVersions = nil, k.Rotations
 	}
 	return nil
 }

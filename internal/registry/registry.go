@@ -362,7 +362,21 @@ func swap(m *sync.Map, id string, v any, count *atomic.Int64) {
 
 // remove deletes a key, or fails with model.ErrNotFound.
 func (r *Registry) remove(ctx context.Context, key string) error {
-	err := deleteKey(ctx, r.kv, key)
+	return r.removeAfter(ctx, key, func([]byte) error { return nil })
+}
+
+// removeAfter is [Registry.remove] that first calls prepare with the very value that it then deletes.
+func (r *Registry) removeAfter(ctx context.Context, key string, prepare func(value []byte) error) error {
+	err := retryConflicts(ctx, func() error {
+		value, rev, err := r.kv.Get(key)
+		if err != nil {
+			return err
+		}
+		if err := prepare(value); err != nil {
+			return err
+		}
+		return r.kv.Delete(ctx, key, rev)
+	})
 	if err == nil {
 		r.catchUp(ctx, key)
 		r.forgetManaged(ctx, key)

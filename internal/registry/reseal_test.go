@@ -103,7 +103,7 @@ func TestAllSecretsOfTheRegistryAreSealedAgain(t *testing.T) {
 	if _, _, err := r.PutWebhook(ctx, "app", hook(), model.NewSecret("first"), model.Secret{}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := r.RotateWebhook(ctx, "", "app", model.NewSecret("second"), time.Hour); err != nil {
+	if _, err := r.RotateWebhook(ctx, "", "app", model.NewSecret("second"), registry.WebhookChange{Overlap: time.Hour}); err != nil {
 		t.Fatal(err)
 	}
 	grants, err := r.EnsureGrantKey(ctx)

@@ -139,8 +139,8 @@ func (r *Registry) checkRoom() error {
 	return err
 }
 
-// Sweep removes deleted integrations when they are no longer needed, as long as leads
-// reports that this node has to do it. It returns when ctx ends.
+// Sweep removes deleted integrations when they are no longer needed, and the withdrawals beyond their bound,
+// as long as leads reports that this node has to do it. It returns when ctx ends.
 //
 // Revocations wait while a cluster is down or quiet, and then need the client's secret. So leads must
 // be false in a quiet cluster, and Sweep lets one round pass after it has become true.
@@ -159,6 +159,9 @@ func (r *Registry) Sweep(ctx context.Context, leads func() bool) {
 		}
 		if err := r.sweep(ctx, time.Now()); err != nil && ctx.Err() == nil {
 			r.log.Warn("old deleted integrations could not be removed; the next try follows", "err", err)
+		}
+		if err := r.trimWithdrawals(ctx, maxWithdrawals); err != nil && ctx.Err() == nil {
+			r.log.Warn("old hashes of withdrawn secrets could not be removed; the next try follows", "err", err)
 		}
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/grantd/grantd/internal/events/delivery"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/access"
 )
 
 // Webhook is an end point that receives events. It is shared and never changed.
@@ -32,6 +33,8 @@ type Webhook struct {
 	secrets     []webhookSecret
 	rev         uint64
 	endpoint    *delivery.Endpoint
+	// urlOrigin and secretOrigin say who has chosen the URL, and who has chosen or got the present secret.
+	urlOrigin, secretOrigin access.Origin
 	// rest is the stored value as it was read. It keeps the fields of newer versions.
 	rest map[string]json.RawMessage
 }
@@ -44,8 +47,18 @@ type WebhookSpec struct {
 	// Integrations are those whose events it gets; nil: all.
 	Integrations []string
 	Enabled      bool
-	// Overlap is how long a replaced secret also signs. It is set only in calls.
+	// WebhookChange is set only in calls.
+	WebhookChange
+}
+
+// WebhookChange says how a webhook is changed, and by whom.
+type WebhookChange struct {
+	// Overlap is how long a replaced secret also signs.
 	Overlap time.Duration
+	// Reinstate accepts a secret that is withdrawn.
+	Reinstate bool
+	// Origin is that of the caller.
+	Origin access.Origin
 }
 
 // Name is unique among the webhooks of all tenants.
@@ -88,6 +101,8 @@ type storedWebhook struct {
 	Since        time.Time       `json:"since"`
 	CreatedAt    time.Time       `json:"created_at"`
 	UpdatedAt    time.Time       `json:"updated_at"`
+	URLOrigin    access.Origin   `json:"url_origin,omitempty"`
+	SecretOrigin access.Origin   `json:"secret_origin,omitempty"`
 }
 
 // webhookFields are the names of the stored fields that this version knows.
@@ -97,6 +112,7 @@ func (w *Webhook) encode() ([]byte, error) {
 	known, err := json.Marshal(storedWebhook{
 		Incarnation: w.incarnation, URL: w.URL, Events: w.Events, Integrations: w.Integrations, Disabled: !w.Enabled, Reason: w.Reason,
 		Secrets: w.secrets, Version: w.Version, Since: w.Since, CreatedAt: w.CreatedAt, UpdatedAt: w.UpdatedAt,
+		URLOrigin: w.urlOrigin, SecretOrigin: w.secretOrigin,
 	})
 	if err != nil {
 		return nil, err
@@ -116,7 +132,7 @@ func decodeWebhook(name string, value []byte, rev uint64) (*Webhook, error) {
 	w := &Webhook{
 		rest: rest, Version: s.Version, Reason: s.Reason, Since: s.Since, CreatedAt: s.CreatedAt, UpdatedAt: s.UpdatedAt,
 		WebhookSpec: WebhookSpec{URL: s.URL, Events: s.Events, Integrations: s.Integrations, Enabled: !s.Disabled},
-		incarnation: s.Incarnation, secrets: s.Secrets, rev: rev,
+		incarnation: s.Incarnation, secrets: s.Secrets, rev: rev, urlOrigin: s.URLOrigin, secretOrigin: s.SecretOrigin,
 	}
 	w.Tenant, w.ID = delivery.SplitEndpointID(name)
 	w.endpoint = &delivery.Endpoint{

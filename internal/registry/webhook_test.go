@@ -115,7 +115,7 @@ func TestRotatedSecretSignsUntilTheOverlapEnds(t *testing.T) {
 		defer r.Close()
 		ctx := t.Context()
 		rotate := func(to string, overlap time.Duration) error {
-			_, err := r.RotateWebhook(ctx, "", "crm", model.NewSecret(to), overlap)
+			_, err := r.RotateWebhook(ctx, "", "crm", model.NewSecret(to), registry.WebhookChange{Overlap: overlap})
 			return err
 		}
 		if err := rotate("x", 0); !errors.Is(err, model.ErrNotFound) {
@@ -261,7 +261,7 @@ func TestWebhookEditKeepsFieldsOfNewerVersions(t *testing.T) {
 	if _, err := kv.Put(t.Context(), "webhook/x", rev, value); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := r.RotateWebhook(t.Context(), "", "x", model.NewSecret("t"), 0); err != nil {
+	if _, err := r.RotateWebhook(t.Context(), "", "x", model.NewSecret("t"), registry.WebhookChange{Overlap: 0}); err != nil {
 		t.Fatal(err)
 	}
 	value, _, err = kv.Get("webhook/x")

@@ -25,15 +25,15 @@ const (
 // PutWebhook makes or replaces a webhook. If given is not empty, it becomes the webhook's
 // secret, with spec.Overlap. Otherwise an existing webhook keeps its secret, and a new one gets fresh.
 // An overlap of zero ends the older secrets in either case.
-// Errors: model.ErrInvalid with a reason, and those of the KV.
+// Errors: model.ErrInvalid with a reason, [ErrWithdrawn], and those of the KV.
 func (r *Registry) PutWebhook(ctx context.Context, id string, spec WebhookSpec, given, fresh model.Secret) (w *Webhook, created bool, err error) {
 	if err = r.CheckWebhook(id, spec, given); err != nil {
 		return nil, false, err
 	}
-	overlap := spec.Overlap
-	spec.Overlap = 0
+	change, overlap := spec.WebhookChange, spec.Overlap
+	spec.WebhookChange = WebhookChange{}
 	spec.Events, spec.Integrations = slices.Clone(spec.Events), slices.Clone(spec.Integrations)
-	w, err = r.editWebhook(ctx, spec.Tenant, id, func(old *Webhook) (*Webhook, error) {
+	w, err = r.editSigned(ctx, spec.Tenant, id, given, change, func(old *Webhook) (*Webhook, error) {
 		now, secret := time.Now().UTC(), given
 		w := &Webhook{WebhookSpec: spec, ID: id, Version: 1, Since: now, CreatedAt: now, UpdatedAt: now, incarnation: model.NewID()}
 		if created = old == nil; created {
@@ -52,8 +52,11 @@ func (r *Registry) PutWebhook(ctx context.Context, id string, spec WebhookSpec, 
 				w.Since = old.Since
 			}
 		}
+		if secret.IsZero() && len(w.secrets) == 0 {
+			return nil, invalid("the webhook's secret was withdrawn; give it a new one")
+		}
 		if overlap == 0 {
-			w.secrets = slices.DeleteFunc(slices.Clone(w.secrets), func(s webhookSecret) bool { return !s.Until.IsZero() })
+			w.secrets = w.withoutOldSecrets()
 		}
 		if secret.IsZero() || overlap > 0 && r.SignsWith(ctx, w, secret) {
 			return w, nil
@@ -77,11 +80,12 @@ func checkOverlap(overlap time.Duration) error {
 
 // RotateWebhook gives a webhook a new secret. The old one signs as well for the time of the
 // overlap. model.ErrNotFound: there is no such webhook.
-func (r *Registry) RotateWebhook(ctx context.Context, tenant, id string, secret model.Secret, overlap time.Duration) (*Webhook, error) {
+func (r *Registry) RotateWebhook(ctx context.Context, tenant, id string, secret model.Secret, change WebhookChange) (*Webhook, error) {
+	overlap := change.Overlap
 	if err := checkOverlap(overlap); err != nil {
 		return nil, err
 	}
-	return r.editWebhook(ctx, tenant, id, func(old *Webhook) (*Webhook, error) {
+	return r.editSigned(ctx, tenant, id, secret, change, func(old *Webhook) (*Webhook, error) {
 		if old == nil {
 			return nil, model.ErrNotFound
 		}
@@ -144,11 +148,6 @@ func (r *Registry) DisableWebhook(ctx context.Context, name string, revision uin
 		return &w, nil
 	})
 	return err
-}
-
-// DeleteWebhook deletes a webhook, or fails with model.ErrNotFound.
-func (r *Registry) DeleteWebhook(ctx context.Context, tenant, id string) error {
-	return r.remove(ctx, prefixWebhook+delivery.EndpointID(tenant, id))
 }
 
 // WebhookGone reports whether this node's copy of the store has no webhook of the name.

@@ -296,6 +296,8 @@ export type AuditEntry = {
   node?: string
   /** The number of entries that the node could not store. An entry with this field has no request. */
   lost?: number
+  /** The `version` of the key's value that was used. It is absent until the key's first rotation. */
+  key_version?: number
 }
 
 /** A place at which a copy of the audit log has changed, or could not be read. */
@@ -857,6 +859,8 @@ export type CreatedKey = {
   /** The secret key. grantd stores only a hash of it, and cannot show it again. It is empty unless this call has generated it. */
   key: string
   previous?: PreviousKey
+  /** The number of the present value, counted from 1. It is absent until the first rotation. */
+  version?: number
 }
 
 /** The credential of an imported account. Its fields depend on `type`. An empty text counts as absent. */
@@ -1187,6 +1191,8 @@ export type HandoverStep = {
   delivery?: string
   /** With `writing`, the account's `handover.delivery` as you have read it, if it has one. With `stopped`, the delivery whose claim you give up because it has written nothing. */
   previous?: string
+  /** The number of the present value, counted from 1. It is absent until the first rotation. */
+  version?: number
 }
 
 /** A page of an account's history. */
@@ -1423,6 +1429,8 @@ export type Key = {
   /** When a node last accepted the key, a key that it has minted, or a session that it has made. A use on another node appears within a minute. It is absent if no use is recorded. */
   last_used_at?: string
   previous?: PreviousKey
+  /** The number of the present value, counted from 1. It is absent until the first rotation. */
+  version?: number
 }
 
 /** An API key to store. */
@@ -1469,6 +1477,10 @@ export type KeyDeclaration = {
   last_used_at?: unknown
   /** Read-only. It is accepted so that you can send back the answer of a GET. */
   previous?: unknown
+  /** Accept a secret that is withdrawn, because it was deleted or replaced before. */
+  reinstate?: boolean
+  /** The number of the present value, counted from 1. It is absent until the first rotation. */
+  version?: number
 }
 
 /** A page of API keys. */
@@ -1485,6 +1497,18 @@ export type KeyRotation = {
   key?: string
   /** How long a replaced value still works, up to `30d`. The default is `24h`. `0s` also ends an overlap that is under way. */
   overlap?: string
+  /** Accept a secret that is withdrawn, because it was deleted or replaced before. */
+  reinstate?: boolean
+}
+
+/** What an API key or a person has left behind. */
+export type KeyTrace = {
+  /** What still exists and gives access. Each key follows the key that has made it. */
+  objects: Array<TracedObject>
+  /** What the audit log has of the same keys, the oldest first. */
+  actions: Array<TracedAction>
+  /** Sentences about what the trace may lack. */
+  warnings?: Array<string>
 }
 
 /** A connect link. */
@@ -1495,6 +1519,8 @@ export type Link = {
   expires_at: (string | null)
   /** The account that the link connects, as `tenant/id`. */
   account: string
+  /** Names the link in lists, and for cancelling it. It is no secret. */
+  id?: string
 }
 
 /** Says who is signed in to your application in the browser that has brought a code. */
@@ -1505,6 +1531,14 @@ export type LinkConfirmation = {
   tenant?: string
   /** The person who is signed in. It is required if the link has a user, and is not compared if the link is for a shared account. */
   user?: string
+}
+
+/** A page of open links. */
+export type LinkList = {
+  /** The links. */
+  links: Array<OpenLink>
+  /** Send this as `cursor` to get the next page. It is empty on the last page. */
+  next_cursor: string
 }
 
 /** The provider's logo that an operator has uploaded. An integration without one lacks this field. */
@@ -1887,6 +1921,8 @@ export type NewSetupPlan = {
   objects?: Array<SetupObject>
   /** Also plan to delete the other objects that the set manages. */
   prune?: boolean
+  /** Objects, as `kind/id`, that may get a withdrawn secret or be made for a deleted tenant or user. */
+  reinstate?: Array<string>
 }
 
 /** The name of a tenant. */
@@ -1929,6 +1965,8 @@ export type NewWebhook = {
   created_at?: unknown
   /** Read-only. It is accepted so that you can send back the answer of a GET. */
   updated_at?: unknown
+  /** Accept a secret that is withdrawn, because it was deleted or replaced before. */
+  reinstate?: boolean
 }
 
 /** A node of the cluster. */
@@ -1966,6 +2004,26 @@ export type NoticeResults = {
   accounts: Array<NoticeResult>
 }
 
+/** A link or a device authorization that can still connect an account. */
+export type OpenLink = {
+  /** The id of the link. */
+  id: string
+  /** The account that the link connects, as `tenant/id`. */
+  account: string
+  /** The user of the account. */
+  user?: string
+  /** The id of the integration. */
+  integration: string
+  /** Whether it is a device authorization. */
+  device?: boolean
+  /** The API key or person that has made it. Only that key and the keys that may read the audit log get this field. */
+  created_by?: string
+  /** When the link was made. */
+  created_at: string
+  /** When the link expires. A person who has begun in time can finish later. */
+  expires_at: string
+}
+
 /** Why an integration is paused. */
 export type Pause = {
   /** A text that callers see in the errors that the pause causes. */
@@ -1989,7 +2047,7 @@ export type Problem = {
   /** The HTTP status. */
   status: number
   /** The kind of error, for programs. Later versions can add codes, but no code changes its meaning. */
-  code: ("invalid_request" | "unauthorized" | "forbidden" | "not_found" | "method_not_allowed" | "needs_reauth" | "disconnected" | "observed" | "account_exists" | "other_identity" | "ambiguous" | "conflict" | "last_node" | "integration_in_use" | "body_too_large" | "unsupported_media_type" | "too_many_streams" | "internal" | "unreadable_secret" | "provider_unavailable" | "misconfigured" | "no_quorum" | "overloaded" | "unknown_outcome" | "timeout" | "not_ready" | "wrong_user" | "link_expired")
+  code: ("invalid_request" | "unauthorized" | "forbidden" | "not_found" | "method_not_allowed" | "needs_reauth" | "disconnected" | "observed" | "account_exists" | "other_identity" | "ambiguous" | "conflict" | "withdrawn" | "last_node" | "integration_in_use" | "body_too_large" | "unsupported_media_type" | "too_many_streams" | "internal" | "unreadable_secret" | "provider_unavailable" | "misconfigured" | "no_quorum" | "overloaded" | "unknown_outcome" | "timeout" | "not_ready" | "wrong_user" | "link_expired")
   /** What went wrong and what to do about it, for people. */
   detail: string
   /** Why the account is in `needs_reauth`, or why the provider is unavailable. */
@@ -2590,6 +2648,8 @@ export type Rotation = {
   overlap?: string
   /** The new secret. By default, grantd generates one. */
   secret?: string
+  /** Accept a secret that is withdrawn, because it was deleted or replaced before. */
+  reinstate?: boolean
 }
 
 /** A page of the review of scopes. */
@@ -2885,6 +2945,36 @@ export type TokenDetails = {
   attach?: TokenAttachment
   /** Why only the proxy can put the credential on a request: `signature`, `dpop`, `body`, `integration_secret` or `unknown`. Later versions can add reasons. */
   proxy_only?: string
+}
+
+/** The entries of the audit log in which one key has done the same to one object. */
+export type TracedAction = {
+  /** The id of the key. */
+  by: string
+  /** The method and the path, as in the audit log. */
+  request: string
+  /** An account as `tenant/id`, or the id of another object. */
+  object?: string
+  /** The time of the first entry. */
+  first_at: string
+  /** The time of the last entry. */
+  last_at: string
+}
+
+/** An API key, a webhook or an open link. */
+export type TracedObject = {
+  /** `keys`, `webhooks` or `links`. */
+  kind: string
+  /** The object's id, or `tenant/id` for the webhook of a tenant. */
+  id: string
+  /** A description for people. */
+  detail: string
+  /** The key that has made the object, or has given it its secret or URL. */
+  by: string
+  /** When that key did so. */
+  at: string
+  /** Whether this is the calling key. */
+  caller?: boolean
 }
 
 /** Says which work for an account is delayed, why, and until when. It is absent if nothing waits, and in the answers of a replica. */

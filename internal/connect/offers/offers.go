@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"maps"
 	"path"
+	"slices"
 	"sync"
 	"time"
 
@@ -41,6 +42,10 @@ type Need struct {
 	User        string // of the caller's key
 	Integration string
 	ConfirmURL  string
+	// Key and Version name the stored key behind the caller, and its value. A link ends with them, so the
+	// holder of another must not get it.
+	Key     string
+	Version int
 }
 
 type user struct{ tenant, id string }
@@ -143,7 +148,8 @@ func (o *Offers) works(ctx context.Context, current *offer) bool {
 		return false
 	}
 	_, err := o.links.Look(ctx, path.Base(current.link.URL.Reveal()))
-	return !errors.Is(err, connect.ErrUsed) && !errors.Is(err, connect.ErrExpired) && !errors.Is(err, connect.ErrNoLink) && !errors.Is(err, connect.ErrAccountChanged)
+	final := []error{connect.ErrUsed, connect.ErrExpired, connect.ErrEnded, connect.ErrNoLink, connect.ErrAccountChanged}
+	return !slices.ContainsFunc(final, func(target error) bool { return errors.Is(err, target) })
 }
 
 func (f *offer) isMade() bool {

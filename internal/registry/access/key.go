@@ -45,11 +45,17 @@ type Key struct {
 	Rotations     int
 	PreviousUntil time.Time
 	ByPrevious    bool
+	// EndedVersions is the last [Key.Version] that an overlap of zero has ended, together with all before it.
+	EndedVersions int
+	// Origin says who has chosen the key's value, or got it from grantd.
+	Origin Origin
 	// Epoch grows with each change that fails [Key.Keeps]. What the key has begun in an earlier epoch ends.
 	Epoch int
 	// Session is the id of the customer's session that acts with a part of the key's scope;
 	// empty: the key itself acts.
 	Session string
+	// SessionOf is the stored key that has made the session.
+	SessionOf *Key
 	// Parent is the stored key that has minted this one; nil: this key is stored itself. See mint.go.
 	Parent *Key
 	// MaxRate is how many requests a second the key may make to a node; 0: see [Rates].

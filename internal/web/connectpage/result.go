@@ -12,6 +12,7 @@ const (
 	NoLink      = "no_link"      // the link is incomplete, or too old to be known
 	Expired     = "expired"      // the link's time is over
 	Used        = "used"         // an account was connected through the link
+	Ended       = "ended"        // the link was cancelled, or has ended with its key or by a revocation
 	Changed     = "changed"      // the account has changed since the link was made
 	CannotStart = "cannot_start" // for a fault here or at the provider
 	OtherSite   = "other_site"   // another site has sent the form
@@ -20,7 +21,7 @@ const (
 
 // statuses are the statuses of HTTP for messages. All others are answered with 400.
 var statuses = map[string]int{
-	NoLink: http.StatusNotFound, Expired: http.StatusGone, Used: http.StatusGone, Changed: http.StatusGone, CannotStart: http.StatusServiceUnavailable, OtherSite: http.StatusForbidden, TooMany: http.StatusGone,
+	NoLink: http.StatusNotFound, Expired: http.StatusGone, Used: http.StatusGone, Changed: http.StatusGone, Ended: http.StatusGone, CannotStart: http.StatusServiceUnavailable, OtherSite: http.StatusForbidden, TooMany: http.StatusGone,
 	"done": http.StatusOK, "denied": http.StatusOK, "not_installed": http.StatusOK, "browser": http.StatusForbidden, "late": http.StatusGone,
 	"other_identity": http.StatusConflict, "other_values": http.StatusConflict, "other_installation": http.StatusConflict,
 	// Not 502: proxies such as Cloudflare's replace the page of a 502 with their own.
@@ -49,6 +50,8 @@ func messageOf(o connect.Outcome) string {
 		return "late"
 	case connect.OutcomeUsed:
 		return Used
+	case connect.OutcomeEnded:
+		return Ended
 	case connect.OutcomeChanged:
 		return Changed
 	case connect.OutcomePending:

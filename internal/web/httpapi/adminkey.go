@@ -35,6 +35,10 @@ func (a *api) putAdminKey(req *request) error {
 		return invalid("Field \"key\" is an API key already. Choose a new text.")
 	case req.key.Agent != "" || !req.key.ExpiresAt.IsZero():
 		return &problem{kind: kindForbidden, detail: "The admin key never expires, so an API key that does, or is for an agent, cannot set it. Use the admin key, or a key without these limits."}
+	default:
+		if err := a.Registry.CheckMayReplace(req.key.Makes(), registry.AdminKeyID); err != nil {
+			return err
+		}
 	}
 	until, err := a.Registry.RotateAdmin(&req.ctx, model.NewSecret(in.Key.Reveal()), overlap)
 	if err != nil {

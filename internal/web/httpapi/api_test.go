@@ -214,7 +214,7 @@ func TestAnswersToWrongPathsAndMethodsAreProblems(t *testing.T) {
 		allow        string
 	}{
 		{"GET", "/v1/nothing", 404, ""},
-		{"GET", "/v1/links", 405, "POST"},
+		{"GET", "/v1/sessions", 405, "POST"},
 		{"GET", "/v1/accounts:import", 405, "POST"},
 		{"GET", "/v1/accounts/", 404, ""},
 		{"GET", "/v1/accounts/acme", 404, ""},

@@ -60,7 +60,7 @@ func (req *request) changed() {
 func (req *request) auditEntry() audit.Entry {
 	e := audit.Entry{At: time.Now(), Request: methodLabel(req.r.Method) + " " + req.route.path, From: req.a.Proxies.Caller(req.r), RequestID: req.id[0]}
 	if req.key != nil {
-		e.Key, e.Agent = req.key.ID, req.key.Agent
+		e.Key, e.KeyVersion, e.Agent = req.key.ID, req.key.VersionIfRotated(), req.key.Agent
 		e.User = cmp.Or(req.user, req.key.User)
 		if req.key.Person != nil {
 			e.Subject = req.key.Person.Subject

@@ -128,6 +128,8 @@ func (req *request) linkProblem(err error) error {
 		message = connectpage.Used
 	case errors.Is(err, connect.ErrAccountChanged):
 		message = connectpage.Changed
+	case errors.Is(err, connect.ErrEnded):
+		message = connectpage.Ended
 	case errors.Is(err, connect.ErrTooMany):
 		message = connectpage.TooMany
 	default:

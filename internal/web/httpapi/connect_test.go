@@ -276,7 +276,7 @@ func TestEachOutcomeHasAPageThatSaysWhatToDo(t *testing.T) {
 	w := apitest.NewWorld(t)
 	seen := map[string]connect.Outcome{}
 	for outcome, status := range map[connect.Outcome]int{
-		connect.OutcomeDone: 200, connect.OutcomeDenied: 200, connect.OutcomeRefused: 424, connect.OutcomeOtherIdentity: 409, connect.OutcomeIssuer: 400, connect.OutcomeChanged: 410,
+		connect.OutcomeDone: 200, connect.OutcomeDenied: 200, connect.OutcomeRefused: 424, connect.OutcomeOtherIdentity: 409, connect.OutcomeIssuer: 400, connect.OutcomeChanged: 410, connect.OutcomeEnded: 410,
 		connect.OutcomeLate: 410, connect.OutcomeInterrupted: 503, connect.OutcomeRepeated: 410, connect.OutcomeUsed: 410, connect.OutcomePending: 202,
 		connect.OutcomeBrowser: 403, connect.OutcomeUnknown: 400,
 	} {
@@ -306,7 +306,7 @@ func TestEachOutcomeHasAPageThatSaysWhatToDo(t *testing.T) {
 		t.Errorf("no way to try again: %s %s", policy, rec.Body)
 	}
 	for err, status := range map[error]int{
-		connect.ErrNoLink: 404, connect.ErrExpired: 410, connect.ErrUsed: 410, connect.ErrAccountChanged: 410, model.ErrNoQuorum: 503, model.ErrMisconfigured: 503,
+		connect.ErrNoLink: 404, connect.ErrExpired: 410, connect.ErrUsed: 410, connect.ErrEnded: 410, connect.ErrAccountChanged: 410, model.ErrNoQuorum: 503, model.ErrMisconfigured: 503,
 	} {
 		w.FakeConnect.Err = err
 		for _, accept := range []string{apitest.AsBrowser, "*/*"} {

@@ -44,6 +44,7 @@ func (req *request) keyChange(id string, body []byte) (c registry.KeyChange, err
 		ExpiresAt wire.Time   `json:"expires_at"`
 		Secret    wire.Secret `json:"key" clean:"key"`
 		Overlap   string      `json:"overlap" clean:"text"`
+		Reinstate bool        `json:"reinstate"`
 	}
 	rest, err := decodeOpen(body, &own)
 	if err = cmp.Or(err, dropReadOnly[wire.CreatedKey, wire.KeyDeclaration](rest, id)); err != nil {
@@ -66,6 +67,7 @@ func (req *request) keyChange(id string, body []byte) (c registry.KeyChange, err
 	spec.CreatedBy = req.key.ID
 	req.key.Inherit(&spec)
 	c.Text = model.NewSecret(own.Secret.Reveal())
+	c.Reinstate, c.Origin = own.Reinstate, req.key.Makes()
 	c.Spec = func(old *access.Key) (access.Key, error) { return req.replacement(old, spec) }
 	c.Overlap, err = overlapOf(own.Overlap)
 	return c, err
@@ -101,6 +103,7 @@ func (a *api) rotateKey(req *request) error {
 		}
 		return req.replacement(old, *old)
 	}}
+	change.Reinstate, change.Origin = in.Reinstate, req.key.Makes()
 	if change.Overlap, err = overlapOf(in.Overlap); err != nil {
 		return err
 	}

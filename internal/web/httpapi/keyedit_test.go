@@ -9,6 +9,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry"
 	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
 )
@@ -67,7 +69,9 @@ func TestRotatedKeyWorksUntilTheOverlapEnds(t *testing.T) {
 		accepts(w, t, true, b, c)
 		putWorker(w, t, b, `,"overlap":"0s"`, 200)
 		accepts(w, t, false, c)
-		putWorker(w, t, a, "", 200)
+		putWorker(w, t, a, "", 409)
+		putWorker(w, t, a, `,"reinstate":true`, 200)
+		accepts(w, t, false, minted)
 		w.Call("DELETE", workerPath, apitest.AdminKey, "")
 		accepts(w, t, false, a, b, c)
 	})
@@ -154,7 +158,11 @@ func TestEndedValueOfAKeyDoesNotHideTheAdminKey(t *testing.T) {
 		putWorker(w, t, keyValue(2), `,"overlap":"1m"`, 200)
 		answerAs[any](t, w.Call("PUT", "/v1/keys/admin", apitest.AdminKey, `{"key":"`+keyValue(1)+`"}`), 400)
 		time.Sleep(time.Minute)
-		answerAs[any](t, w.Call("PUT", "/v1/keys/admin", apitest.AdminKey, `{"key":"`+keyValue(1)+`"}`), 200)
+		answerAs[any](t, w.Call("PUT", "/v1/keys/admin", apitest.AdminKey, `{"key":"`+keyValue(1)+`"}`), 400) // It is withdrawn.
+		file := registry.AdminKey{Text: model.NewSecret(keyValue(1)), Replaces: model.NewSecret(apitest.AdminKey)}
+		if err := w.Registry.PutAdmin(t.Context(), file, []string{wire.PermAdmin}); err != nil {
+			t.Fatal(err)
+		}
 		accepts(w, t, true, keyValue(1))
 	})
 }

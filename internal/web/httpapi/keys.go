@@ -39,7 +39,7 @@ func (a *api) createKey(req *request) error {
 	if err := req.mayMake(&k); err != nil {
 		return err
 	}
-	k.CreatedBy = req.key.ID
+	k.CreatedBy, k.Origin = req.key.ID, req.key.Makes()
 	made, secret, err := a.Registry.CreateKey(&req.ctx, k)
 	if err != nil {
 		return err
@@ -228,6 +228,7 @@ func (a *api) keysWithUse(keys ...*access.Key) ([]wire.Key, error) {
 		shown[i] = keyOf(k)
 		shown[i].LastUsedAt = wire.At(used[k.ID])
 		if k.Rotations > 0 {
+			shown[i].Version = k.Version()
 			shown[i].Previous = &wire.PreviousKey{ExpiresAt: wire.At(k.PreviousUntil), LastUsedAt: wire.At(used[registry.PreviousUseID(k)])}
 		}
 	}
@@ -264,7 +265,15 @@ func (a *api) deleteKey(req *request) error {
 	if err != nil {
 		return err
 	}
-	if err := a.Registry.DeleteKey(&req.ctx, k.ID); err != nil {
+	prune, err := flagOf(req.r.URL.Query(), "prune")
+	if err = cmp.Or(err, a.Registry.CheckMayReplace(req.key.Makes(), k.ID)); err != nil {
+		return err
+	}
+	remove := a.Registry.DeleteKey
+	if prune {
+		remove = a.Registry.PruneKey
+	}
+	if err := remove(&req.ctx, k.ID); err != nil {
 		return err
 	}
 	req.WriteHeader(http.StatusNoContent)

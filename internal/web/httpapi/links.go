@@ -43,7 +43,7 @@ func (req *request) makeLink(ctx context.Context, n connect.NewLink) (wire.Link,
 	if err != nil {
 		return wire.Link{}, err
 	}
-	return wire.Link{URL: wire.Secret(made.URL.Reveal()), ExpiresAt: wire.At(made.ExpiresAt), Account: n.Ref.String()}, nil
+	return wire.Link{ID: made.ID, URL: wire.Secret(made.URL.Reveal()), ExpiresAt: wire.At(made.ExpiresAt), Account: n.Ref.String()}, nil
 }
 
 // admitLink gives a link or a device authorization the user and the ConfirmURL of the caller's key, and refuses it
@@ -56,6 +56,7 @@ func (req *request) admitLink(ctx context.Context, n *connect.NewLink) error {
 		return err
 	}
 	req.account, req.user = n.Ref, n.User
+	n.Origin = req.key.Makes()
 	if err := req.chooseIntegration(ctx, n); err != nil {
 		return err
 	}

@@ -49,7 +49,7 @@ func (req *request) integrationOfMissing(ref model.Ref) (*registry.Integration, 
 // offerLink returns a confirmed link that connects an account. A caller that asks again gets the same link.
 // If user is empty, it is that of the key.
 func (req *request) offerLink(ctx context.Context, ref model.Ref, integration, user string) (wire.Link, error) {
-	// Other keys share the link, so this key's right to it is checked each time.
+	// Minted keys of one parent share the link, so this key's right to it is checked each time.
 	if !req.isOfferedLinks() || !req.key.SeesName(ref) || req.key.ApplyUser(&user) != nil {
 		return wire.Link{}, mcpgateway.ErrNoLink
 	}
@@ -64,7 +64,7 @@ func (req *request) offerLink(ctx context.Context, ref model.Ref, integration, u
 	if req.key.CheckNamesUser(cmp.Or(user, account.User)) != nil {
 		return wire.Link{}, mcpgateway.ErrNoLink
 	}
-	need := offers.Need{Ref: ref, User: user, Integration: integration, ConfirmURL: req.key.ConfirmURL}
+	need := offers.Need{Ref: ref, User: user, Integration: integration, ConfirmURL: req.key.ConfirmURL, Key: req.key.Root().ID, Version: req.key.Version()}
 	return req.a.offers.Link(ctx, need, func() (wire.Link, error) {
 		link, err := req.makeLink(ctx, connect.NewLink{Ref: ref, Integration: integration, User: user})
 		if err == nil {

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/getkin/kin-openapi/openapi3"
 
@@ -446,6 +447,12 @@ func TestAnswersFollowTheDocument(t *testing.T) {
 	c.check(t, "GET", "/ui/providers/slack", "", p.Get("/ui/providers/slack"))
 	c.check(t, "POST", "/ui/accounts/x", "", p.Post("/ui/accounts/acme/k0/refresh"))
 	do("POST", "/v1/links", apitest.AdminKey, linkBody("acme", "github"))
+	w.FakeConnect.Open = []connect.Link{{ID: "ln_1", Ref: model.Ref{Tenant: "acme", ID: "gh"}, Integration: "github", CreatedAt: time.Now(), ExpiresAt: time.Now()}}
+	do("GET", "/v1/links", apitest.AdminKey, "")
+	do("DELETE", "/v1/links/ln_1", apitest.AdminKey, "")
+	do("DELETE", "/v1/links/ln_2", apitest.AdminKey, "")
+	do("GET", "/v1/keys:trace?key=admin", apitest.AdminKey, "")
+	do("GET", "/v1/keys:trace?key=admin", apitest.AcmeBoss, "")
 	do("POST", "/v1/links", apitest.AcmeKey, linkBody("acme", "github"))
 	session := body(t, do("POST", "/v1/sessions", apitest.AdminKey, `{"tenant":"acme","accounts":["acme/gh"],"origins":["https://app.example.com"]}`))["key"].(string)
 	do("GET", "/v1/session/connections", session, "")

@@ -61,6 +61,8 @@ type Connect interface {
 	Enter(ctx context.Context, link string, f connect.Form) (connect.Result, error)
 	Finish(ctx context.Context, integration string, params url.Values, browser string) connect.Result
 	Confirm(ctx context.Context, by connect.Confirmation) (connect.Confirmed, error)
+	Links(after string, limit int, match func(*connect.Link) bool) ([]connect.Link, error)
+	Cancel(ctx context.Context, id string, may func(*connect.Link) bool) error
 	PublicURL() string
 	CreateDevice(ctx context.Context, n connect.NewLink) (connect.Device, error)
 	LookDevice(id string) (connect.Device, error)

@@ -80,7 +80,7 @@ var sentinels = []sentinel{
 		"The link was made for another user or tenant than the one who is signed in, so this request has connected nothing. Unless the link was confirmed before, its grant is dropped."},
 	{connect.ErrNotHeld,
 		kind{wire.CodeLinkExpired, http.StatusGone, "The link can no longer be confirmed", 0},
-		"The link was not confirmed within 10 minutes of the consent, or its grant was dropped before. Make a new link with POST /v1/links."},
+		"The link was not confirmed within 10 minutes of the consent, it has ended, or its grant was dropped before. Make a new link with POST /v1/links."},
 	{access.ErrPolicy, kind{wire.CodeOutsidePolicy, http.StatusForbidden, "Outside the API key's policy", 0}, ""},
 	{model.ErrBadName, kindInvalid, ""},
 	{model.ErrInvalid, kindInvalid, ""},
@@ -100,6 +100,9 @@ var sentinels = []sentinel{
 	{model.ErrOldClusterRuns, kind{wire.CodeConflict, http.StatusConflict, "The old cluster runs", 0}, ""},
 	{offboarding.ErrConnectedSince, kind{wire.CodeConflict, http.StatusConflict, "Connected since an earlier revocation", 0}, ""},
 	{registry.ErrDeletedBefore, kind{wire.CodeConflict, http.StatusConflict, "Deleted before", 0}, ""},
+	{registry.ErrWithdrawn, kind{wire.CodeWithdrawn, http.StatusConflict, "The secret is withdrawn", 0}, ""},
+	{registry.ErrReplacedValue, kindForbidden,
+		"This request uses the previous value of a rotated API key, or a key that was made with that value. Neither can delete the rotated key, give it another value, or replace the admin key. Use the new value, or another key."},
 	{model.ErrExists,
 		kind{wire.CodeAccountExists, http.StatusConflict, "Account exists already", 0},
 		"An account of this name exists. Choose another id. After a disconnect, the account can take another integration or type of credential, but never another user."},
@@ -239,6 +242,9 @@ func fromSentinel(row *sentinel, err error) *problem {
 	}
 	if p.detail == "" {
 		p.detail, p.reason = sentence(strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": ")), "" // the code says that already
+	}
+	if p.code == wire.CodeWithdrawn {
+		p.detail += `. Choose a new one. If you are sure that it has not leaked, add "reinstate": true, or --reinstate to a command.`
 	}
 	return p
 }

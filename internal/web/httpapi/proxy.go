@@ -19,6 +19,9 @@ func (a *api) forward(req *request) error {
 	}
 	w, r, done := req.withoutDeadlines()
 	defer done()
+	ctx, stop := req.untilKeyEnds(r.Context())
+	defer stop()
+	r = r.WithContext(ctx)
 	account, path := splitAPIPath(r.URL.EscapedPath())
 	call := proxy.Call{Key: req.key, Ref: ref, Path: path, ProxyBaseURL: req.baseURL() + strings.TrimSuffix(account, "/")}
 	pass := func() error {

@@ -134,23 +134,23 @@ func (req *request) tokenQueryInFull() (q tokenQuery, err error) {
 			return q, err
 		}
 	}
-	if q.details, err = wantsDetails(values); err != nil {
+	if q.details, err = flagOf(values, "details"); err != nil {
 		return q, err
 	}
 	q.proof = apiauth.Proof{Method: values.Get("dpop_method"), URL: values.Get("dpop_url"), Nonce: values.Get("dpop_nonce")}
 	return q, checkProof(q.proof)
 }
 
-// wantsDetails reads the query parameter details.
-func wantsDetails(values url.Values) (bool, error) {
-	if !values.Has("details") {
+// flagOf reads a query parameter that is true or false, and false if it is absent.
+func flagOf(values url.Values, name string) (bool, error) {
+	if !values.Has(name) {
 		return false, nil
 	}
-	details, err := clean.Bool(values.Get("details"))
+	set, err := clean.Bool(values.Get(name))
 	if err != nil {
-		return false, invalid("Query parameter details must be true or false.")
+		return false, invalid("Query parameter %s must be true or false.", name)
 	}
-	return details, nil
+	return set, nil
 }
 
 func parseMinTTL(s string) (time.Duration, error) {

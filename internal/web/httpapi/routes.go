@@ -80,6 +80,8 @@ func (a *api) routes() []*route {
 
 		{method: "GET", path: "/v1/events", handle: a.events},
 		{method: "POST", path: "/v1/links", audit: true, outside: true, handle: a.createLink},
+		{method: "GET", path: "/v1/links", handle: a.listLinks},
+		{method: "DELETE", path: "/v1/links/{id}", audit: true, handle: a.cancelLink},
 		{method: "POST", path: "/v1/links:confirm", audit: true, outside: true, handle: a.confirmLink},
 		{method: "POST", path: "/v1/sessions", audit: true, handle: a.createSession},
 		{method: "GET", path: "/v1/session/connections", session: true, handle: a.listConnections},
@@ -108,6 +110,7 @@ func (a *api) routes() []*route {
 		{method: "POST", path: "/v1/keys", audit: true, handle: a.createKey},
 		{method: "POST", path: "/v1/keys:mint", audit: true, handle: a.mintKey},
 		{method: "GET", path: "/v1/keys", handle: a.listKeys},
+		{method: "GET", path: "/v1/keys:trace", handle: a.traceKey},
 		{method: "PUT", path: "/v1/keys/admin", audit: true, handle: a.putAdminKey},
 		{method: "DELETE", path: "/v1/keys/{id}", audit: true, handle: a.deleteKey},
 		{method: "GET", path: "/v1/keys/{id}", handle: a.getKey},

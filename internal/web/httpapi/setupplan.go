@@ -34,8 +34,12 @@ func (a *api) planSetup(req *request) error {
 		}
 	}
 	p := planner{req: req, preview: a.Registry.Preview(), undeclared: map[string]wire.SetupObject{}, steps: []wire.SetupStep{}}
+	p.reinstate, p.customers = in.Reinstate, map[customer]bool{}
 	for _, o := range req.storedSetup() {
 		p.undeclared[setupName(o)] = o
+		if err := p.noteCustomer(o, in.Set); err != nil {
+			return err
+		}
 	}
 	slices.SortFunc(in.Objects, byDependency)
 	for i, o := range in.Objects {
@@ -65,6 +69,12 @@ type planner struct {
 	preview    *registry.Preview
 	undeclared map[string]wire.SetupObject // the stored objects that have no step yet
 	steps      []wire.SetupStep
+	reinstate  []string          // see [wire.NewSetupPlan]
+	customers  map[customer]bool // of whom the set manages a stored object
+}
+
+func (p *planner) reinstates(step *wire.SetupStep) bool {
+	return slices.Contains(p.reinstate, step.Kind+"/"+step.ID)
 }
 
 // planners check a body as its PUT does, and return what would be stored. They add changed secrets and
@@ -88,8 +98,15 @@ func (p *planner) declared(o wire.SetupObject) (err error) {
 		}
 	}
 	want, err := planners[o.Kind](p, &step, o.Fields)
+	if !exists && !p.reinstates(&step) {
+		checked := o
+		if err == nil {
+			checked.Fields = objectOf(want)
+		}
+		err = cmp.Or(p.checkCustomer(checked), err)
+	}
 	if err != nil {
-		return p.add(step, err)
+		return p.add(step, adviseReinstating(o, err))
 	}
 	if step.Changes = append(differences(have, want), step.Changes...); exists && len(step.Changes) == 0 {
 		step.Action, step.Endangers = wire.SetupUnchanged, nil
@@ -191,7 +208,13 @@ func (p *planner) webhook(step *wire.SetupStep, body []byte) (declaration, error
 	if err != nil {
 		return nil, err
 	}
-	switch old, exists := a.Registry.Webhook(tenant, id); {
+	old, exists := a.Registry.Webhook(tenant, id)
+	if !spec.Reinstate && !p.reinstates(step) {
+		if err := a.Registry.CheckWebhookSecret(&p.req.ctx, old, secret); err != nil {
+			return nil, err
+		}
+	}
+	switch {
 	case secret.IsZero() && !exists:
 		return nil, flaw("secret", "is missing, and a new webhook needs one")
 	case !exists || !secret.IsZero() && !a.Registry.SignsWith(&p.req.ctx, old, secret):
@@ -214,6 +237,7 @@ func (p *planner) key(step *wire.SetupStep, body []byte) (declaration, error) {
 	if err != nil {
 		return nil, err
 	}
+	change.Reinstate = change.Reinstate || p.reinstates(step)
 	next, err := p.req.a.Registry.PreviewKey(step.ID, change)
 	if err != nil {
 		return nil, err

@@ -107,7 +107,7 @@ func (a *api) refresh(req *request) error {
 	if err != nil {
 		return err
 	}
-	details, err := wantsDetails(values)
+	details, err := flagOf(values, "details")
 	if err != nil {
 		return err
 	}

@@ -42,6 +42,8 @@ var userRoutes = map[string]userRoute{
 	"GET /v1/accounts":                               {reach: shows},
 	"GET /v1/accounts:find":                          {reach: shows, path: "/v1/accounts:find?integration=mail"},
 	"GET /v1/events":                                 {reach: shows, path: "/v1/events?after=start"},
+	"GET /v1/links":                                  {reach: shows},
+	"DELETE /v1/links/{id}":                          {reach: changes, path: "/v1/links/ln_{account}"},
 	"GET /v1/status":                                 {reach: shows},
 	"GET /v1/tenants":                                {path: "/v1/tenants?count=true"},
 	"POST /v1/accounts:retry":                        {path: "/v1/accounts:retry?integration=mail"},
@@ -112,6 +114,7 @@ GET /v1/webhooks/{id}/deliveries
 POST /v1/webhooks/{id}/replay
 POST /v1/keys
 GET /v1/keys
+GET /v1/keys:trace
 PUT /v1/keys/admin
 DELETE /v1/keys/{id}
 GET /v1/keys/{id}
@@ -187,6 +190,9 @@ func newUsersWorld(t *testing.T) usersWorld {
 		w.Events.Add(1, model.Event{ID: a.id, Type: model.EventCreated, Ref: r.Ref, User: a.user, Labels: model.LabelSetOf(r.Labels), Integration: a.integration})
 	}
 	w.FakeConnect.Device = connect.Device{ID: apitest.LinkMark, Ref: model.Ref{Tenant: "acme", ID: annsAccount}, User: ann, Integration: "mail"}
+	for _, a := range w.Records {
+		w.FakeConnect.Open = append(w.FakeConnect.Open, connect.Link{ID: "ln_" + a.ID, Ref: a.Ref, User: a.User, Integration: a.Integration})
+	}
 	all := slices.DeleteFunc(wire.Permissions(), func(p string) bool { return p == wire.PermAdmin })
 	for name, user := range map[string]string{"ann": ann, "bob": "bob", "tenant": ""} {
 		key := w.Key(t, access.Key{Tenant: "acme", User: user, Permissions: all})

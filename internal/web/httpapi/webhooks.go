@@ -162,6 +162,7 @@ func (req *request) newWebhook(asked, id string, body []byte) (spec registry.Web
 	if spec.Integrations, err = webhookIntegrations(in.Integrations); err != nil {
 		return spec, given, err
 	}
+	spec.Reinstate, spec.Origin = in.Reinstate, req.key.Makes()
 	if spec.Overlap, err = overlapOf(in.Overlap); err != nil {
 		return spec, given, err
 	}
@@ -243,11 +244,19 @@ func webhookOf(w *registry.Webhook) wire.Webhook {
 }
 
 func (a *api) deleteWebhook(req *request) error {
-	w, _, err := req.webhook()
+	w, q, err := req.webhook("prune")
 	if err != nil {
 		return err
 	}
-	if err := a.Registry.DeleteWebhook(&req.ctx, w.Tenant, w.ID); err != nil {
+	prune, err := flagOf(q, "prune")
+	if err != nil {
+		return err
+	}
+	remove := a.Registry.DeleteWebhook
+	if prune {
+		remove = a.Registry.PruneWebhook
+	}
+	if err := remove(&req.ctx, w.Tenant, w.ID); err != nil {
 		return err
 	}
 	req.WriteHeader(http.StatusNoContent)
@@ -288,7 +297,8 @@ func (a *api) rotateWebhook(req *request) error {
 	} else if err := webhook.CheckSecret(secret); err != nil {
 		return invalid("Field \"secret\": %s.", err)
 	}
-	if w, err = a.Registry.RotateWebhook(&req.ctx, w.Tenant, w.ID, secret, overlap); err != nil {
+	change := registry.WebhookChange{Overlap: overlap, Reinstate: in.Reinstate, Origin: req.key.Makes()}
+	if w, err = a.Registry.RotateWebhook(&req.ctx, w.Tenant, w.ID, secret, change); err != nil {
 		return err
 	}
 	return req.json(http.StatusOK, wire.WebhookWithSecret{Webhook: webhookOf(w), Secret: wire.Secret(secret.Reveal())})

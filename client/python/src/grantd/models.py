@@ -236,6 +236,8 @@ class Link:
     """When the link stops working."""
     account: str
     """The account that the link connects, as `tenant/id`."""
+    id: str | None = None
+    """Names the link in lists, and for cancelling it. It is no secret."""
 
 
 @dataclass(frozen=True, kw_only=True)

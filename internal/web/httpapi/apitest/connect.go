@@ -18,6 +18,7 @@ type FakeConnect struct {
 	Result  connect.Result
 	Err     error
 	Created []connect.NewLink
+	Open    []connect.Link // in order of their ids
 	Looked  int
 	// Browser and told are the arguments of the last start. params are those of the last
 	// callback.
@@ -109,3 +110,23 @@ func (f *FakeConnect) Confirm(_ context.Context, by connect.Confirmation) (conne
 
 // PublicURL implements httpapi.Connect.
 func (f *FakeConnect) PublicURL() string { return f.Public }
+
+// Links implements httpapi.Connect.
+func (f *FakeConnect) Links(after string, limit int, match func(*connect.Link) bool) (all []connect.Link, _ error) {
+	for _, l := range f.Open {
+		if l.ID > after && len(all) < limit && match(&l) {
+			all = append(all, l)
+		}
+	}
+	return all, f.Err
+}
+
+// Cancel implements httpapi.Connect.
+func (f *FakeConnect) Cancel(_ context.Context, id string, may func(*connect.Link) bool) error {
+	for _, l := range f.Open {
+		if l.ID == id && may(&l) {
+			return f.Err
+		}
+	}
+	return connect.ErrNoLink
+}

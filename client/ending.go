@@ -1,0 +1,68 @@
+package client
+
+import (
+	"context"
+	"net/url"
+	"time"
+
+	"github.com/grantd/grantd/wire"
+)
+
+// LinkFilter selects open links. Zero fields do not limit them.
+type LinkFilter struct {
+	Tenant      string
+	Account     string // its id within the tenant
+	Integration string
+	CreatedBy   string // the id of a stored API key, or of a person
+	Cursor      string
+	Limit       int
+}
+
+// Links returns a page of the links and device authorizations that can still connect an account.
+func (c *Client) Links(ctx context.Context, f LinkFilter) (wire.LinkList, error) {
+	q := pageQuery(f.Cursor, f.Limit)
+	for name, value := range map[string]string{"tenant": f.Tenant, "account": f.Account, "integration": f.Integration, "created_by": f.CreatedBy} {
+		if value != "" {
+			q.Set(name, value)
+		}
+	}
+	return call[wire.LinkList](ctx, c, "GET", "/v1/links", q, nil)
+}
+
+// CancelLink ends a link, also if a person is at the provider with it. It can be repeated.
+func (c *Client) CancelLink(ctx context.Context, id string) error {
+	_, err := call[struct{}](ctx, c, "DELETE", "/v1/links/"+url.PathEscape(id), nil, nil)
+	return err
+}
+
+// TraceFilter selects the uses of a key that are traced. The zero value selects all.
+type TraceFilter struct {
+	Since time.Time
+	// Previous leaves out what was done with the key's present value.
+	Previous bool
+}
+
+// TraceKey returns what an API key, which may have been deleted, or a person has left behind.
+func (c *Client) TraceKey(ctx context.Context, id string, f TraceFilter) (wire.KeyTrace, error) {
+	q := url.Values{"key": {id}}
+	if !f.Since.IsZero() {
+		q.Set("since", f.Since.UTC().Format(time.RFC3339Nano))
+	}
+	if f.Previous {
+		q.Set("previous", "true")
+	}
+	return call[wire.KeyTrace](ctx, c, "GET", "/v1/keys:trace", q, nil)
+}
+
+// PruneKey deletes an API key without withdrawing its present value, which can then be declared again.
+func (c *Client) PruneKey(ctx context.Context, id string) error {
+	_, err := call[struct{}](ctx, c, "DELETE", "/v1/keys/"+url.PathEscape(id), url.Values{"prune": {"true"}}, nil)
+	return err
+}
+
+// PruneWebhook deletes a webhook without withdrawing its present secret, which can then be declared again.
+func (c *Client) PruneWebhook(ctx context.Context, h Hook) error {
+	q := url.Values{"prune": {"true"}, "tenant": h.query()["tenant"]}
+	_, err := call[struct{}](ctx, c, "DELETE", h.path(""), q, nil)
+	return err
+}

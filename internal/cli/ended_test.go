@@ -1,0 +1,89 @@
+package cli
+
+import (
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// as runs a command with another API key.
+func (p *pipeline) as(key, command string, code int, wants ...string) string {
+	p.t.Helper()
+	own := p.variables[envKey]
+	defer func() { p.variables[envKey] = own }()
+	p.variables[envKey] = key
+	return p.run(command, code, wants...)
+}
+
+func TestApplyBringsNothingBackByAccident(t *testing.T) {
+	p := newPipeline(t)
+	p.run("apply -f FILE", 0)
+	p.write("keys:")
+	p.run("apply -f FILE --prune", 0, "4 to delete")
+	p.write(appliedFile)
+	p.run("apply -f FILE", 0, "4 to create")
+
+	p.run("keys delete worker", 0)
+	p.run("webhooks delete app --tenant acme", 0)
+	p.run("apply -f FILE", 1, "withdrawn as of 20", "--reinstate keys/worker", "--reinstate webhooks/acme/app")
+	p.run("apply -f FILE --reinstate keys/worker", 1, "--reinstate webhooks/acme/app")
+	p.as(p.variables["WORKER"], "keys list", 1, "not valid")
+	p.write(appliedFile, "max_rate", "reinstate: true, max_rate")
+	p.run("apply -f FILE", 1, "each later run")
+	p.write(appliedFile)
+	p.run("apply -f FILE --reinstate keys/worker,webhooks/acme/app", 0, "2 to create")
+	p.as(p.variables["WORKER"], "keys list", 0)
+
+	p.run("tenants delete acme --yes --receipt "+filepath.Join(t.TempDir(), "receipt.json"), 0)
+	p.variables[envWebhookSecret] += secretMark
+	p.write(appliedFile, "  crm:", "  crm~acme:")
+	p.run("apply -f FILE --dry-run", 1, "webhooks/acme/app: its tenant acme was deleted at 20", "--reinstate integrations/crm~acme")
+	p.write(appliedFile)
+	p.run("apply -f FILE --reinstate webhooks/acme/app", 0, "1 to create")
+	p.write(appliedFile, "  crm:", "  crm~acme:")
+	p.run("apply -f FILE", 0, "1 to create")
+}
+
+func TestTraceEndsWhatAnOldValueHasLeft(t *testing.T) {
+	p := newPipeline(t)
+	p.run("apply -f FILE", 0)
+	value := regexp.MustCompile(`gk_\S+`).FindString
+	leaked, present := p.variables["WORKER"], value(p.run("keys rotate worker", 0))
+	const limits = " --tenant * --permissions admin --max-rate 1000 --ttl "
+	middle := value(p.as(leaked, "keys put middle"+limits+"2h", 0))
+	hidden := value(p.as(middle, "keys put hidden"+limits+"1h", 0))
+	p.as(hidden, "keys delete middle", 0)
+	p.as(hidden, "webhooks put copy --url http://127.0.0.1:1/copy --disabled", 0)
+	p.as(leaked, "link --tenant demo --integration demo --account theirs", 0)
+	p.as(leaked, "keys put wanted"+limits+"1h", 0)
+	ours := p.as(present, "link --tenant demo --integration demo --account ours", 0)
+	p.as(leaked, "keys rotate worker --overlap 0s", 1, "previous value")
+	p.as(hidden, "keys delete worker", 1, "previous value")
+
+	const trace = "keys trace worker --previous"
+	p.run(trace, 0, "keys/hidden", "webhooks/copy", "demo/theirs", "works until")
+	p.run(trace+" --end", 2, "--yes")
+	p.run(trace+" --end --yes --keep keys/mistyped", 2, "nothing was ended")
+	p.as(hidden, trace+" --end --yes", 2, "nothing was ended")
+	p.run(trace+" --end --yes --keep keys/wanted", 0, "Ended keys/hidden", "Ended webhooks/copy", "Ended links/ln_")
+	p.as(hidden, "keys list", 1, "not valid")
+	p.run("keys show wanted", 0)
+	if open := p.run("links list", 0, "demo/ours"); strings.Contains(open, "demo/theirs") {
+		t.Errorf("the open links are %s", open)
+	}
+	p.run("links cancel "+ours, 0, "is cancelled")
+}
+
+func TestRestoreEndsSecretsAgain(t *testing.T) {
+	data, backups, restored := t.TempDir(), t.TempDir(), t.TempDir()
+	p := newPipelineIn(t, data)
+	p.run("apply -f FILE", 0)
+	p.run("backup "+backups+"/old.grantd", 0)
+	p.run("keys delete worker", 0)
+	p.run("webhooks delete app --tenant acme", 0)
+	restore := "restore " + backups + "/old.grantd --kek " + keyFileURI(data) + " --data " + restored
+	p.run(restore+"/a", 0, "values of that time: admin, worker.")
+	p.run("backup "+backups+"/new.grantd", 0)
+	p.run(restore+"/b", 0, "are withdrawn: worker.", "new secret: acme/app.", "values of that time: admin.")
+}

@@ -1,0 +1,199 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/apply"
+	"github.com/grantd/grantd/internal/input/clean"
+	"github.com/grantd/grantd/wire"
+)
+
+const adminKeyID = "admin"
+
+type traceFlags struct {
+	filter           client.TraceFilter
+	since            string
+	keep             []string
+	end, yes, asJSON bool
+}
+
+func keysTrace() command {
+	var o traceFlags
+	return command{
+		name:  "trace",
+		args:  []string{"ID"},
+		short: "show what an API key has left behind, also through keys that it made, and end that with --end",
+		long: `ID is the id of a key, which may have been deleted, or person:ADDRESS for somebody who has signed in
+to the dashboard. The command needs an operator key.
+
+It lists the API keys, webhooks and open links that the key has made or given their secret or URL,
+and then what the audit log has of all these keys. --end deletes the objects of the first list. It
+leaves the traced key itself, so delete or rotate that first.`,
+		flags: func(fs *flag.FlagSet) {
+			registerNonEmpty(fs, &o.since, "since", "trace only what the key did from this `time` on, or since this long ago: 2026-01-31T08:00:00Z or 7d")
+			fs.BoolVar(&o.filter.Previous, "previous", false, "trace only the values that the key had before its present one")
+			fs.BoolVar(&o.end, "end", false, "delete the keys and webhooks, and cancel the links")
+			registerObjects(fs, &o.keep, "keep", "`object` that --end leaves, as the list names it, such as keys/worker. Can be repeated")
+			registerYes(fs, &o.yes)
+			registerJSON(fs, &o.asJSON)
+		},
+		call: o.run,
+	}
+}
+
+// registerObjects registers a flag that collects names of the form KIND/ID.
+func registerObjects(fs *flag.FlagSet, names *[]string, name, usage string) {
+	fs.Func(name, usage, func(text string) error {
+		if !strings.Contains(text, "/") {
+			return errors.New("name an object with its kind, such as keys/worker")
+		}
+		*names = append(*names, clean.List(text)...)
+		return nil
+	})
+}
+
+func (o *traceFlags) run(ctx context.Context, in *input, api *client.Client) (err error) {
+	id := in.arg()
+	switch {
+	case strings.HasPrefix(id, "gk_") || strings.HasPrefix(id, "gt_"):
+		return usagef("name the key by its id, and not by its value; the id of gk_ID_SECRET is ID")
+	case o.end && id == adminKeyID && o.since == "":
+		return usagef("nearly everything comes from the admin key; with --end, name the time of the leak with --since")
+	case !o.end && len(o.keep) > 0:
+		return usagef("--keep needs --end")
+	}
+	if o.filter.Since, err = pastTime("--since", o.since, time.Now()); err != nil {
+		return err
+	}
+	trace, err := api.TraceKey(ctx, id, o.filter)
+	if err != nil {
+		return err
+	}
+	if err := o.print(in, trace); err != nil {
+		return err
+	}
+	in.warn(trace.Warnings)
+	if err := o.sayWhetherItWorks(ctx, in, api, trace); err != nil || !o.end {
+		return err
+	}
+	return o.endAll(ctx, in, api, trace.Objects)
+}
+
+func tracedName(o wire.TracedObject) string { return o.Kind + "/" + o.ID }
+
+func (o *traceFlags) print(in *input, trace wire.KeyTrace) error {
+	if o.asJSON {
+		return writeJSON(in.Stdout, trace)
+	}
+	if len(trace.Objects) == 0 {
+		fmt.Fprintln(in.Stdout, "No API key, webhook or open link is known to come from it.")
+	} else {
+		objects := newTable(in.Stdout, "OBJECT", "BY", "AT", "DETAIL")
+		for _, object := range trace.Objects {
+			objects.row(tracedName(object), object.By, when(object.At), object.Detail)
+		}
+		if err := objects.flush(); err != nil {
+			return err
+		}
+	}
+	if len(trace.Actions) == 0 {
+		return nil
+	}
+	fmt.Fprintln(in.Stdout, "\nIn the audit log:")
+	actions := newTable(in.Stdout, "FIRST", "LAST", "BY", "REQUEST", "OBJECT")
+	for _, a := range trace.Actions {
+		actions.row(when(a.FirstAt), when(a.LastAt), a.By, a.Request, a.Object)
+	}
+	return actions.flush()
+}
+
+// sayWhetherItWorks warns if the traced key can still make more, or if its id may be mistyped.
+func (o *traceFlags) sayWhetherItWorks(ctx context.Context, in *input, api *client.Client, trace wire.KeyTrace) error {
+	id, _, _ := strings.Cut(in.arg(), ".") // A minted key is traced as its parent.
+	if strings.HasPrefix(id, wire.PersonPrefix) {
+		return nil
+	}
+	k, err := api.Key(ctx, id)
+	switch {
+	case client.CodeOf(err) == wire.CodeNotFound:
+		if len(trace.Objects)+len(trace.Actions) == 0 {
+			in.warn([]string{"No key has this id now, and nothing was found. Check that it is the key's id, and not its name."})
+		}
+	case err != nil:
+		return err
+	case !k.ExpiresAt.IsZero() && k.ExpiresAt.Before(time.Now()):
+	case k.Previous != nil && k.Previous.ExpiresAt.After(time.Now()):
+		in.warn([]string{"The previous value of the key works until " + when(k.Previous.ExpiresAt) + ". End it with: grantd keys put " + k.ID + " --overlap 0s"})
+	case !o.filter.Previous:
+		in.warn([]string{"The present value of the key " + k.ID + " still works."})
+	}
+	return nil
+}
+
+// toEnd returns the objects that are not kept. What a kept key has made is kept with it.
+func (o *traceFlags) toEnd(objects []wire.TracedObject) (all []wire.TracedObject) {
+	kept := make(map[string]bool)
+	for _, object := range objects {
+		if slices.Contains(o.keep, tracedName(object)) || kept[wire.TracedKeys+"/"+object.By] {
+			kept[tracedName(object)] = true
+		} else {
+			all = append(all, object)
+		}
+	}
+	return all
+}
+
+// endAll ends the objects that the user has seen, and then checks that no others have come meanwhile.
+func (o *traceFlags) endAll(ctx context.Context, in *input, api *client.Client, listed []wire.TracedObject) error {
+	for _, name := range o.keep {
+		if !slices.ContainsFunc(listed, func(object wire.TracedObject) bool { return tracedName(object) == name }) {
+			return usagef("--keep %s names no object of the list, so nothing was ended", name)
+		}
+	}
+	objects := o.toEnd(listed)
+	if len(objects) == 0 {
+		return nil
+	}
+	if i := slices.IndexFunc(objects, func(object wire.TracedObject) bool { return object.Caller }); i >= 0 {
+		return usagef("this command runs with %s, so nothing was ended; use another key, or spare it with --keep", tracedName(objects[i]))
+	}
+	if err := in.confirm(o.yes, fmt.Sprintf("End %d of these objects? Programs that use them stop working at once.", len(objects))); err != nil {
+		return err
+	}
+	var failed error
+	// A key of an earlier release is found only while its maker exists, so the makers end last.
+	for _, object := range slices.Backward(objects) {
+		if err := endTraced(ctx, api, object); err != nil && client.CodeOf(err) != wire.CodeNotFound {
+			failed = errors.Join(failed, fmt.Errorf("%s: %w", tracedName(object), err))
+			if client.CodeOf(err) != wire.CodeConflict { // A link that was used meanwhile does not stop the rest.
+				return failed
+			}
+			continue
+		}
+		fmt.Fprintf(in.Stderr, "Ended %s.\n", plain(tracedName(object)))
+	}
+	after, err := api.TraceKey(ctx, in.arg(), o.filter)
+	if err == nil && len(o.toEnd(after.Objects)) > 0 {
+		err = errors.New("there are further objects now; repeat the command")
+	}
+	return errors.Join(failed, err)
+}
+
+func endTraced(ctx context.Context, api *client.Client, object wire.TracedObject) error {
+	switch object.Kind {
+	case wire.TracedKeys:
+		return api.DeleteKey(ctx, object.ID)
+	case wire.TracedWebhooks:
+		return api.DeleteWebhook(ctx, apply.HookOf(object.ID))
+	case wire.TracedLinks:
+		return api.CancelLink(ctx, object.ID)
+	}
+	return errors.New("this version of grantd does not know that kind of object")
+}

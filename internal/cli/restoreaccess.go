@@ -1,0 +1,37 @@
+package cli
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/grantd/grantd/internal/backup"
+)
+
+// maxNamedKeys is how many of the keys that work a restore names.
+const maxNamedKeys = 50
+
+// describeAccess says which API keys and webhooks a restore has ended again, and which it may have brought back.
+func describeAccess(done backup.Restored) string {
+	a := done.Access
+	var b strings.Builder
+	if len(a.DeletedKeys) > 0 {
+		fmt.Fprintf(&b, "API keys that were deleted, because a newer backup says that their values are withdrawn: %s.\n", plain(strings.Join(a.DeletedKeys, ", ")))
+	}
+	if slices.Contains(a.DeletedKeys, adminKeyID) {
+		b.WriteString("Start the node with the present admin key in its file, or without the file to get a new key.\n")
+	}
+	if len(a.DisabledWebhooks) > 0 {
+		fmt.Fprintf(&b, "Webhooks that are disabled until they get a new secret: %s.\n", plain(strings.Join(a.DisabledWebhooks, ", ")))
+	}
+	if len(a.WorkingKeys) == 0 {
+		return b.String()
+	}
+	names := strings.Join(a.WorkingKeys[:min(len(a.WorkingKeys), maxNamedKeys)], ", ")
+	if more := len(a.WorkingKeys) - maxNamedKeys; more > 0 {
+		names += fmt.Sprintf(", and %d more in grantd keys list", more)
+	}
+	fmt.Fprintf(&b, "API keys that work with their values of that time: %s.\n", plain(names))
+	b.WriteString("If you have ended one of them since, or a webhook's secret or a link, end it again.\n")
+	return b.String()
+}

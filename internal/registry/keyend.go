@@ -1,0 +1,152 @@
+package registry
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/grantd/grantd/internal/registry/access"
+	"github.com/grantd/grantd/wire"
+)
+
+// ErrReplacedValue refuses a change by which the holder of a replaced value could undo its rotation.
+var ErrReplacedValue = errors.New("a replaced value of an API key cannot undo its rotation")
+
+// DeleteKey deletes a key and withdraws its values, or fails with model.ErrNotFound. The admin key cannot
+// be deleted.
+func (r *Registry) DeleteKey(ctx context.Context, id string) error {
+	return r.endKey(ctx, id, func(old *keyEntry) error { return r.withdrawValues(ctx, old, nil) })
+}
+
+// PruneKey is [Registry.DeleteKey] for a key whose present value may be declared again.
+func (r *Registry) PruneKey(ctx context.Context, id string) error {
+	return r.endKey(ctx, id, func(old *keyEntry) error { return r.withdrawValues(ctx, old, &keyEntry{hash: old.hash}) })
+}
+
+func (r *Registry) endKey(ctx context.Context, id string, withdraw func(old *keyEntry) error) error {
+	if id == AdminKeyID {
+		return invalid("the admin key cannot be deleted; replace it with grantd admin-key rotate")
+	}
+	return r.removeAfter(ctx, prefixKey+id, func(value []byte) error {
+		if old, err := decodeKey(id, value); err == nil { // A damaged key can be deleted too.
+			return withdraw(old)
+		}
+		return nil
+	})
+}
+
+// withdrawValues records the end of each value of old that is not the present value of next. For a deletion,
+// next is nil.
+func (r *Registry) withdrawValues(ctx context.Context, old, next *keyEntry) error {
+	for _, v := range old.values() {
+		end := time.Now().UTC()
+		switch {
+		case next != nil && v.hash == next.hash:
+			continue
+		case next != nil && next.previous != nil && v.hash == next.previous.hash:
+			end = next.PreviousUntil
+		case v.ByPrevious && v.PreviousUntil.Before(end):
+			end = v.PreviousUntil
+		}
+		if err := r.withdraw(ctx, v.hash, withdrawal{At: end, Pool: old.pool()}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (k *keyEntry) pool() string {
+	if k.declared || IsAdminKey(k.ID) {
+		return poolOf(k.Tenant, "declared key")
+	}
+	return poolOf(k.Tenant, "generated key")
+}
+
+// checkValueNotWithdrawn refuses a withdrawn value for the key old, which is nil for a new key. A key can go
+// back to its previous value during the overlap.
+func (r *Registry) checkValueNotWithdrawn(old, next *keyEntry) error {
+	if old != nil && old.previous != nil && old.previous.hash == next.hash {
+		if time.Now().Before(old.PreviousUntil) {
+			return nil
+		}
+		return withdrawnAt(old.PreviousUntil)
+	}
+	if err := r.checkNotWithdrawn(next.hash); err != nil {
+		return err
+	}
+	history, _, err := r.adminHistory()
+	if err == nil && history.IsRetired(next.hashText()) { // A key file has replaced it, at a time that is not recorded.
+		return ErrWithdrawn
+	}
+	return err
+}
+
+// CheckMayReplace returns [ErrReplacedValue] if a caller must neither delete the key with an id nor give it
+// another value. That holds for the key's previous value, and for the keys that this value has made since the
+// rotation. During the overlap they cannot replace the admin key either, with which they could do both.
+func (r *Registry) CheckMayReplace(caller access.Origin, id string) error {
+	for _, m := range caller {
+		k, ok := r.keyOf(m)
+		if !ok {
+			continue
+		}
+		isPrevious := m.Replaced && m.Version == k.Rotations
+		inOverlap := isPrevious && time.Now().Before(k.PreviousUntil) || m.Key == PreviousAdminKeyID && !k.Expired(time.Now())
+		if isPrevious && id == k.ID || inOverlap && id == AdminKeyID {
+			return ErrReplacedValue
+		}
+	}
+	return nil
+}
+
+// keyOf returns the key of a maker, unless it was deleted. It may have expired.
+func (r *Registry) keyOf(m access.Maker) (*access.Key, bool) {
+	ids := []string{m.Key}
+	if m.Key == AdminKeyID {
+		ids = append(ids, PreviousAdminKeyID)
+	}
+	for _, id := range ids {
+		if k, ok := r.Key(id); ok && k.CreatedAt.Equal(m.KeyCreatedAt) {
+			return k, true
+		}
+	}
+	return nil, false
+}
+
+// HasEnded reports whether the key of a maker was deleted, or its value replaced without an overlap. Neither
+// an expiry nor an overlap that has run out counts. The answer is false for a person, and for an unknown maker.
+func (r *Registry) HasEnded(m access.Maker) bool {
+	if m.KeyCreatedAt.IsZero() {
+		return false
+	}
+	k, ok := r.keyOf(m)
+	return !ok || m.Version <= k.EndedVersions
+}
+
+const (
+	// dropAtOnce is how many expired keys are removed when a new key is made. More than one
+	// keeps them from piling up; few keep the request fast.
+	dropAtOnce = 4
+	// keepForLinks is longer than any link can connect an account. A key that can make links is kept for
+	// that long after its expiry, because its links end when its record is gone.
+	keepForLinks = 25 * time.Hour
+)
+
+// dropExpiredKeys removes some of the expired keys. A key that cannot be removed now is
+// tried again another time: it no longer gives access.
+func (r *Registry) dropExpiredKeys(ctx context.Context, tenant string) {
+	now, left := time.Now(), dropAtOnce
+	needsRoom := r.checkRoomForKey(tenant) != nil
+	r.keys.Range(func(_, v any) bool {
+		k := v.(*keyEntry)
+		if !k.Expired(now) {
+			return true
+		}
+		mayHaveLinks := k.Can(wire.PermLinksCreate) && now.Sub(k.ExpiresAt) < keepForLinks
+		if needsRoom || !mayHaveLinks {
+			_ = r.PruneKey(ctx, k.ID)
+			left--
+		}
+		return left > 0
+	})
+}

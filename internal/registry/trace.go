@@ -1,0 +1,122 @@
+package registry
+
+import (
+	"slices"
+	"time"
+
+	"github.com/grantd/grantd/internal/registry/access"
+)
+
+// Suspect selects the uses of an API key, or of a person's session, that may have been a stranger's.
+type Suspect struct {
+	// Key is the id of a key, which may have been deleted, or that of a person.
+	Key   string
+	Since time.Time
+	// OnlyPrevious leaves out what was done with the key's present value.
+	OnlyPrevious bool
+}
+
+// Trace says what comes from a suspect, directly or through keys.
+type Trace struct {
+	// Keys have a value that the suspect may know, and Webhooks such a secret, or a URL that it has chosen.
+	Keys     []Traced[*access.Key]
+	Webhooks []Traced[*Webhook]
+
+	suspect Suspect
+	present *access.Key // the suspect's key; nil: there is none
+	// through has, for each key that comes from the suspect, the time from which it does. The key may be deleted.
+	through map[string]time.Time
+}
+
+// Traced is an object with the origin that leads to the suspect.
+type Traced[T any] struct {
+	Object T
+	Origin access.Origin
+}
+
+// Trace finds the keys and webhooks that come from a suspect. Each key follows the one that has made it. The
+// suspect's own key is not among them.
+func (r *Registry) Trace(s Suspect) *Trace {
+	t := &Trace{suspect: s, through: make(map[string]time.Time)}
+	t.present, _ = r.Key(s.Key)
+	found := make(map[string]bool)
+	for _, k := range r.workingValues() {
+		if !t.isOwnKey(k.ID) && !found[k.ID] && t.Follow(k.Origin) {
+			found[k.ID] = true
+			t.AddKey(k.ID, k.Origin.Maker().At)
+			t.Keys = append(t.Keys, Traced[*access.Key]{k, k.Origin})
+		}
+	}
+	for _, w := range r.Webhooks() {
+		origins := []access.Origin{w.urlOrigin, w.secretOrigin}
+		if i := slices.IndexFunc(origins, t.Follow); i >= 0 {
+			t.Webhooks = append(t.Webhooks, Traced[*Webhook]{w, origins[i]})
+		}
+	}
+	return t
+}
+
+// workingValues returns a key for each present value, and for each previous one during its overlap, the oldest first.
+func (r *Registry) workingValues() (all []*access.Key) {
+	now := time.Now()
+	r.keys.Range(func(_, k any) bool {
+		for _, v := range k.(*keyEntry).values() {
+			if !v.ByPrevious || v.works(now) {
+				all = append(all, &v.Key)
+			}
+		}
+		return true
+	})
+	slices.SortFunc(all, func(a, b *access.Key) int { return a.Origin.Maker().At.Compare(b.Origin.Maker().At) })
+	return all
+}
+
+// Follow reports whether an origin leads to the suspect, and notes the keys on the way.
+func (t *Trace) Follow(o access.Origin) bool {
+	first := slices.IndexFunc(o, t.isSuspect)
+	// Releases before 1.1.0 have stored only the key that made a key, so the origin continues at that key.
+	if first < 0 && len(o) > 0 && o[0].Version == 0 && t.Includes(o[0]) {
+		first = 0
+	}
+	if first < 0 {
+		return false
+	}
+	for i := first + 1; i < len(o); i++ {
+		t.AddKey(o[i].Key, o[i-1].At)
+	}
+	return true
+}
+
+// AddKey notes that the suspect may have had a key from a time on, and reports whether that is news.
+func (t *Trace) AddKey(id string, from time.Time) bool {
+	if known, ok := t.through[id]; t.isOwnKey(id) || ok && !from.Before(known) {
+		return false
+	}
+	t.through[id] = from
+	return true
+}
+
+// Includes reports whether a use of a key may have been the suspect's.
+func (t *Trace) Includes(m access.Maker) bool {
+	from, ok := t.through[m.Key]
+	return t.isSuspect(m) || ok && !m.At.Before(from)
+}
+
+// MayInclude reports whether [Trace.Includes] can be true of the key with an id.
+func (t *Trace) MayInclude(id string) bool {
+	_, ok := t.through[id]
+	return ok || t.isOwnKey(id)
+}
+
+func (t *Trace) isOwnKey(id string) bool {
+	return id == t.suspect.Key || t.suspect.Key == AdminKeyID && id == PreviousAdminKeyID
+}
+
+func (t *Trace) isSuspect(m access.Maker) bool {
+	if !t.isOwnKey(m.Key) || m.At.Before(t.suspect.Since) {
+		return false
+	}
+	k := t.present
+	byPresentValue := k != nil && m.Key == k.ID && max(m.Version, 1) == k.Version() && !m.At.Before(k.CreatedAt)
+	return !t.suspect.OnlyPrevious || !byPresentValue
+}

@@ -1,0 +1,4 @@
+package registry
+
+// TrimWithdrawals lets tests choose the bound.
+var TrimWithdrawals = (*Registry).trimWithdrawals

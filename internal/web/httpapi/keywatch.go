@@ -1,0 +1,33 @@
+package httpapi
+
+import (
+	"context"
+	"time"
+)
+
+// keyWatchEvery is how often a long request checks whether its key has ended.
+const keyWatchEvery = 5 * time.Second
+
+// untilKeyEnds returns a context that also ends when the caller's key is deleted, or its value is replaced without
+// an overlap. A stream or a WebSocket could otherwise keep a leaked key's access for days (I12). An expiry does not
+// break a download off.
+func (req *request) untilKeyEnds(parent context.Context) (ctx context.Context, stop func()) {
+	ctx, cancel := context.WithCancel(parent)
+	registry, key := req.a.Registry, req.key
+	watch := time.AfterFunc(keyWatchEvery, func() { // Most requests are over before they need a goroutine.
+		defer cancel()
+		tick := time.NewTicker(keyWatchEvery)
+		defer tick.Stop()
+		for maker := key.Makes().Maker(); !registry.HasEnded(maker); {
+			select {
+			case <-tick.C:
+			case <-ctx.Done():
+				return
+			}
+		}
+	})
+	return ctx, func() {
+		watch.Stop()
+		cancel()
+	}
+}
