@@ -366,7 +366,7 @@ func TestSalvageReadsRewrittenFilesOfValues(t *testing.T) {
 		for i, b := range []Batch{puts, deletes, {}} {
 			apply(t, db.Group(1), uint64(i+1), b)
 			must(t, db.pdb.Compact(t.Context(), []byte{0}, []byte{0xff}, false))
-			time.Sleep(2 * separateValues().RewriteMinimumAge)
+			time.Sleep(2 * new(DB).separateValues().RewriteMinimumAge)
 		}
 		want, rewrites := dump(t, db.Group(1)), db.pdb.Metrics().Compact.BlobFileRewriteCount
 		must(t, db.Close())

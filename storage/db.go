@@ -27,6 +27,7 @@ type DB struct {
 	records recordCache
 	syncs   syncPacer
 	synced  atomic.Uint64 // see Metrics.Syncs
+	purging atomic.Bool   // see Purge
 
 	mu     sync.Mutex
 	groups map[uint16]*Group

@@ -54,6 +54,12 @@ func (g *Group) Applied() (Applied, error) {
 	return *g.applied.Load(), nil
 }
 
+// HasState reports whether the store has a replica of the group. It may be called while the group is destroyed.
+func (g *Group) HasState() (bool, error) {
+	a, err := g.readApplied()
+	return a.Index > 0, err
+}
+
 func (g *Group) readApplied() (Applied, error) {
 	v, closer, err := g.db.pdb.Get(appliedKey(g.id))
 	if errors.Is(err, pebble.ErrNotFound) {

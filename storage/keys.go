@@ -138,6 +138,7 @@ func indexEnd(group uint16) []byte { return prefixEnd(appendGroup(nil, tagIndex,
 //	g | grant id | tenant 0x00 id  an active account that holds the grant
 //	u                              head of the audit log
 //	u | number                     record of the audit log
+//	purge                          the newest request to purge the replicas' files
 //	e                              bounds of the outbox
 //	e | number                     event
 //	w                              how far the outbox was taken in for webhooks

@@ -71,7 +71,7 @@ func (db *DB) openLocked(o Options, lock *pebble.Lock) error {
 	if err != nil {
 		return notWritable(db.dir, err)
 	}
-	if db.pdb, err = pebble.Open(db.dir, o.pebble(marked, lock, db.failer, &db.syncs)); err != nil {
+	if db.pdb, err = pebble.Open(db.dir, o.pebble(logRecycler{marked, &db.purging}, lock, db)); err != nil {
 		return errors.Join(openError(db.fs, db.dir, err), marked.Close())
 	}
 	db.marks, db.notes = marked, newJournal(db)

@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"log/slog"
@@ -52,6 +53,8 @@ type Options struct {
 
 	// keepTables turns compactions off, for tests that damage a particular table.
 	keepTables bool
+	// baseLevelBytes, if not 0, gives the small store of a test several levels.
+	baseLevelBytes int64
 }
 
 func (o Options) withDefaults() Options {
@@ -121,7 +124,8 @@ const pebbleFormat = pebble.FormatValueSeparation
 
 // pebble returns the options for Pebble. They save memory first, because a node often
 // shares its machine with other services. DESIGN.md has the measurements.
-func (o Options) pebble(fs vfs.FS, lock *pebble.Lock, f failer, pacer *syncPacer) *pebble.Options {
+func (o Options) pebble(fs vfs.FS, lock *pebble.Lock, db *DB) *pebble.Options {
+	f := db.failer
 	p := &pebble.Options{
 		FS:                          &valueFiles{fs, f.broken, f.damaged},
 		Lock:                        lock,
@@ -133,9 +137,9 @@ func (o Options) pebble(fs vfs.FS, lock *pebble.Lock, f failer, pacer *syncPacer
 		MemTableStopWritesThreshold: 4,
 		L0CompactionThreshold:       10,
 		L0StopWritesThreshold:       40,
-		LBaseMaxBytes:               64 << 20,
+		LBaseMaxBytes:               cmp.Or(o.baseLevelBytes, 64<<20),
 		BytesPerSync:                BytesPerSync,
-		WALMinSyncInterval:          pacer.delay,
+		WALMinSyncInterval:          db.syncs.delay,
 		DisableAutomaticCompactions: o.keepTables,
 		MaxOpenFiles:                1024,
 		CompactionConcurrencyRange:  func() (lower, upper int) { return 1, 2 },
@@ -143,7 +147,7 @@ func (o Options) pebble(fs vfs.FS, lock *pebble.Lock, f failer, pacer *syncPacer
 	if o.NewCompactionScheduler != nil {
 		p.Experimental.CompactionScheduler = o.NewCompactionScheduler()
 	}
-	p.Experimental.ValueSeparationPolicy = separateValues
+	p.Experimental.ValueSeparationPolicy = db.separateValues
 	// Each refresh deletes entries of the schedule. At Pebble's 0.1, tables with some of these are pushed down
 	// again and again, with all the accounts beside them.
 	p.Experimental.TombstoneDenseCompactionThreshold = 0.5
@@ -156,14 +160,18 @@ func (o Options) pebble(fs vfs.FS, lock *pebble.Lock, f failer, pacer *syncPacer
 
 // separateValues keeps log entries and sealed records in files of their own.
 // Compactions then move only keys, until three tenths of a file are garbage.
-func separateValues() pebble.ValueSeparationPolicy {
-	return pebble.ValueSeparationPolicy{
+func (db *DB) separateValues() pebble.ValueSeparationPolicy {
+	policy := pebble.ValueSeparationPolicy{
 		Enabled:               true,
 		MinimumSize:           512,
 		MaxBlobReferenceDepth: 100, // beyond it, a compaction copies the values, too
 		RewriteMinimumAge:     5 * time.Minute,
 		TargetGarbageRatio:    0.3,
 	}
+	if db.purging.Load() {
+		policy.MaxBlobReferenceDepth = 0
+	}
+	return policy
 }
 
 // BytesPerSync is how much of a large file is written before the disk is told to store

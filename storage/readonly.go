@@ -52,7 +52,7 @@ func (db *DB) openReadOnly(o Options) error {
 	if len(in.damage) > 0 {
 		return damageError(db.fs, db.dir, in.damage...)
 	}
-	p := o.pebble(unlocked{db.fs}, nil, db.failer, &db.syncs)
+	p := o.pebble(unlocked{db.fs}, nil, db)
 	p.ReadOnly = true
 	if db.pdb, err = pebble.Open(db.dir, p); err != nil {
 		return openError(db.fs, db.dir, err)

@@ -50,6 +50,20 @@ func (b *Blobs) Close() {
 	clear(b.open)
 }
 
+// EachValue calls fn with each value in a file that can be read, whether or not a table refers to it.
+func (b *Blobs) EachValue(ctx context.Context, num uint64, fn func(value []byte)) {
+	f := b.file(ctx, num)
+	if f == nil {
+		return
+	}
+	for at := range len(f.offsets) - 1 {
+		f.load(ctx, at)
+		for row := range f.count {
+			fn(f.values.At(row))
+		}
+	}
+}
+
 // filesOf returns the number of the blob file for each reference of a table.
 func (b *Blobs) filesOf(ctx context.Context, r *sstable.Reader, t Table) map[uint64]uint64 {
 	if t.Lo == nil {
