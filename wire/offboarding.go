@@ -99,6 +99,8 @@ type TenantDeletion struct {
 	AskedAt  Time           `json:"asked_at"`
 	AskedBy  string         `json:"asked_by"` // id of the API key
 	DoneAt   Time           `json:"done_at"`
+	// Remains is absent until the deletion is done.
+	Remains []Remainder `json:"remains,omitempty"`
 }
 
 // DeletionReceipt is what a signed receipt contains.
@@ -109,4 +111,25 @@ type DeletionReceipt struct {
 	DeletedAt Time           `json:"deleted_at"`
 	Accounts  int            `json:"accounts"`
 	Grants    map[string]int `json:"grants"`
+	// Remains is absent in receipts of version 1.0.0 and earlier.
+	Remains []Remainder `json:"remains,omitempty"`
 }
+
+// Remainder is something that is left of a deleted tenant or user.
+type Remainder struct {
+	Where string `json:"where"`
+	// What is a text for people.
+	What string `json:"what"`
+	// Until is when it will be gone. It is zero if grantd knows no such time.
+	Until Time `json:"until"`
+}
+
+// The values of [Remainder.Where].
+const (
+	RemainsInFiles            = "files"
+	RemainsInAuditLog         = "audit_log"
+	RemainsInScheduledBackups = "scheduled_backups"
+	RemainsInBackups          = "backups"
+	RemainsInEvents           = "events"
+	RemainsInRecord           = "deletion_record"
+)

@@ -68,7 +68,8 @@ func afterRefusal(in *registry.Integration, v view, id string) registry.Incident
 	case now.IsZero() || !v.several && !elsewhere && !untried:
 		return i
 	case !i.Open():
-		i = registry.Incident{ID: id, Since: since, Code: v.first.code, Message: v.first.message, WaveAt: now, ProbedAt: now}
+		// The first refusal may be about a customer who has been erased since.
+		i = registry.Incident{ID: id, Since: since, Code: v.last.code, Message: v.last.message, WaveAt: now, ProbedAt: now}
 		if untried || since.Sub(in.ClientEdit.At) < recentEdit {
 			i.Edit = in.ClientEdit
 		}

@@ -193,6 +193,9 @@ var kinds = map[reflect.Type]kind{
 	reflect.TypeFor[*rpcpb.Request_ReadLeases]():  question(ReadLeases, "read_leases"),
 	reflect.TypeFor[*rpcpb.Request_AgentCancel](): question(AgentCancel, "agent_cancelled"),
 
+	reflect.TypeFor[*rpcpb.Request_Erase]():         question(Erase, "erasure"),
+	reflect.TypeFor[*rpcpb.Request_RevokingUsers](): question(RevokingUsers, "erasure"),
+
 	reflect.TypeFor[*rpcpb.Request_LedShards](): {service: caller.ledShards, unmetered: true},
 }
 

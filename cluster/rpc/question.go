@@ -28,6 +28,9 @@ const (
 	Check       Topic = "check"
 	ReadLeases  Topic = "read_leases"
 	AgentCancel Topic = "agent_cancel"
+
+	Erase         Topic = "erase"
+	RevokingUsers Topic = "revoking_users"
 )
 
 // Answerer answers the questions of other nodes about one topic. The group is 0 if the

@@ -70,7 +70,8 @@ func tenantsDelete() command {
 		long: `The command first revokes the tenant's grants. The cluster finishes the work even if the command
 is interrupted or a node fails, and you can run the command again to see the progress. If a
 provider does not answer, grantd keeps the names and histories of the tenant's accounts for up
-to a day while it retries.
+to a day while it retries. The data then leaves the nodes' files within 24 hours. The receipt says
+what remains in the audit log and in backups.
 
 If you have deleted this tenant before, and a new tenant with the same name has been created
 since, the command deletes nothing unless you add --again.`,

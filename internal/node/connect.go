@@ -72,7 +72,6 @@ func (core *Core) startConnect(ctx context.Context, c CoreConfig) {
 	core.background.Go(func() { core.Usage.Run(ctx) })
 	core.background.Go(func() { core.Registry.RecordKeyUse(ctx) })
 	core.startRotation(ctx, c)
-	core.startOffboarding(ctx, c)
 	core.batches = batch.New(core.Member.KV(), core.Member.WriteThrough(), c.Logger)
 	core.background.Go(func() { core.batches.Run(ctx, core.Member.LeadsMeta) })
 	core.background.Go(func() { core.pruneAudit(ctx) })

@@ -16,6 +16,7 @@ import (
 	"github.com/grantd/grantd/internal/monitoring/health"
 	"github.com/grantd/grantd/internal/monitoring/metrics"
 	"github.com/grantd/grantd/internal/proxy"
+	"github.com/grantd/grantd/internal/web/dashboard/batch"
 	"github.com/grantd/grantd/internal/web/httpapi"
 	"github.com/grantd/grantd/storage"
 )
@@ -110,3 +111,6 @@ func DamageAuditHead(ctx context.Context, core *Core, group uint16) error {
 	}
 	return err
 }
+
+// Batches returns the dashboard's batches of a core.
+func Batches(core *Core) *batch.Runner { return core.batches }

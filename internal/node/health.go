@@ -117,7 +117,7 @@ func (core *Core) ownReport(context.Context, uint16, struct{}) (health.Report, e
 		return health.Report{}, err
 	}
 	r.RefreshErrors = core.metrics.RecentErrors(now)
-	r.Providers, r.Receivers = core.Actors.Providers(), core.Webhooks.Receivers()
+	r.Providers, r.Receivers = core.providerHealth(), core.Webhooks.Receivers()
 	_, r.Parked, _ = core.Webhooks.Open()
 	r.DiskFree, r.DiskSize, _ = core.db.Disk()
 	r.DamagedLogs = core.db.DamagedLogs()

@@ -13,7 +13,7 @@ import (
 // until ctx ends.
 func (core *Core) startOffboarding(ctx context.Context, c CoreConfig) {
 	core.Offboarding = offboarding.New(offboarding.Config{
-		Accounts: func() offboarding.Accounts { return core.Accounts() }, Registry: core.Registry, Keys: tenantKeys{core},
+		Accounts: func() offboarding.Accounts { return core.Accounts() }, Registry: core.Registry, Keys: tenantKeys{core}, Copies: copies{core},
 		DeleteLinks: core.Connect.DeleteLinks, Leads: core.Member.LeadsMeta, Logger: c.Logger,
 	})
 	core.Member.KV().OnChange(func(keys []string) {
@@ -22,6 +22,7 @@ func (core *Core) startOffboarding(ctx context.Context, c CoreConfig) {
 		}
 	})
 	core.background.Go(func() { core.Offboarding.Run(ctx) })
+	core.background.Go(func() { core.purgeFiles(ctx) })
 }
 
 // tenantKeys implements offboarding.Keys.

@@ -30,6 +30,7 @@ func (r *Registry) Receipt(ctx context.Context, tenant, user string) ([]byte, er
 	}
 	return signature.SignJSON(key, purpose, wire.DeletionReceipt{
 		Tenant: tenant, User: user, AskedAt: wire.At(j.AskedAt), DeletedAt: wire.At(j.DoneAt), Accounts: j.Accounts, Grants: GrantCounts(j.Grants),
+		Remains: j.Remains(),
 	})
 }
 
@@ -97,6 +98,10 @@ func DeletedTenants(kv KV) (all []Deleted, err error) {
 // A user has no keys of their own, so their secrets stay readable until the cluster runs and removes them.
 func DeleteAgain(ctx context.Context, kv KV, d Deleted) (applied bool, err error) {
 	r := Registry{kv: kv}
+	// The record of a tenant's deletion also stands for its users who were deleted before.
+	if at, err := r.DeletedAt(d.Tenant); err != nil || at.After(d.At) {
+		return false, err
+	}
 	j, rev, err := r.lastDeletion(d.Tenant, d.User)
 	switch {
 	case err != nil && !errors.Is(err, model.ErrNotFound):

@@ -14,7 +14,7 @@ import (
 type Incident struct {
 	ID    string    `json:"id,omitempty"`
 	Since time.Time `json:"since,omitzero"`
-	// Code and Message are what the provider said at first. Message is kept only while the incident is open.
+	// Code and Message are what the provider said when it opened. Message is kept only while the incident is open.
 	Code    string `json:"code,omitempty"`
 	Message string `json:"message,omitempty"`
 	// Edit is the change of the client that came just before, if there was one.

@@ -39,6 +39,14 @@ type Job struct {
 	// Open is set while a program that uses the results of a mass revocation may still repeat its
 	// request; see [Job.IsOpen].
 	Open bool `json:"open,omitempty"`
+
+	// Removed are the ids of a deleted user's accounts, until their copies are erased.
+	Removed []string `json:"removed,omitempty"`
+	// Emptied is set when only copies are left for a deletion to erase. It is no stage, because an earlier version
+	// would wait in a stage that it does not know.
+	Emptied bool `json:"emptied,omitempty"`
+	// Erasure is zero until the copies are erased. That comes after DoneAt if a node had an earlier version.
+	Erasure Erasure `json:"erasure,omitzero"`
 }
 
 // openFor is for how long a job stays open after its end.
@@ -117,7 +125,7 @@ func (r *Registry) StartJob(ctx context.Context, j Job) (_ Job, created bool, er
 	if err != nil {
 		return Job{}, false, err
 	}
-	for _, o := range slices.Backward(all) {
+	for _, o := range slices.Backward(WithoutFormerTenants(all)) {
 		if o.isJoinedBy(&j) {
 			o, err = r.JoinJob(ctx, o, j.Open)
 			return o, false, err
@@ -125,6 +133,18 @@ func (r *Registry) StartJob(ctx context.Context, j Job) (_ Job, created bool, er
 	}
 	j, err = r.AddRevocation(ctx, j)
 	return j, err == nil, err
+}
+
+// WithoutFormerTenants returns the jobs except for the mass revocations of tenants that have been deleted since.
+// Those say nothing about a later tenant of the same id.
+func WithoutFormerTenants(jobs []Job) []Job {
+	deletedAt := make(map[string]time.Time)
+	for _, j := range jobs {
+		if j.Deletes() && j.User == "" {
+			deletedAt[j.Tenant] = j.DoneAt
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(jobs), func(j Job) bool { return !j.Deletes() && j.AskedAt.Before(deletedAt[j.Tenant]) })
 }
 
 // AddRevocation stores a new mass revocation, whichever others there are.

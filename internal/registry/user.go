@@ -56,10 +56,15 @@ func (r *Registry) CheckOpenUser(tenant, user string) error {
 }
 
 // Admits reports whether the tenant and the user of a key or a session still exist. Sessions are not stored, so
-// no deletion can remove them: they end here, because they are older than the deletion of their user.
+// no deletion can remove them: they end here, because they are older than the deletion of their tenant or user.
 func (r *Registry) Admits(k *access.Key) bool {
 	if r.IsClosing(k.Tenant) {
 		return false
+	}
+	if k.Session != "" {
+		if at, err := r.DeletedAt(k.Tenant); err != nil || k.CreatedAt.Before(at) {
+			return false
+		}
 	}
 	if k.User == "" {
 		return true

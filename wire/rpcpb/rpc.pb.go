@@ -271,6 +271,8 @@ type Request struct {
 	//	*Request_Retry
 	//	*Request_ReadLeases
 	//	*Request_AgentCancel
+	//	*Request_Erase
+	//	*Request_RevokingUsers
 	Kind          isRequest_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -825,6 +827,24 @@ func (x *Request) GetAgentCancel() *AgentCancelRequest {
 	return nil
 }
 
+func (x *Request) GetErase() *ErasureRequest {
+	if x != nil {
+		if x, ok := x.Kind.(*Request_Erase); ok {
+			return x.Erase
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetRevokingUsers() *ErasureRequest {
+	if x != nil {
+		if x, ok := x.Kind.(*Request_RevokingUsers); ok {
+			return x.RevokingUsers
+		}
+	}
+	return nil
+}
+
 type isRequest_Kind interface {
 	isRequest_Kind()
 }
@@ -1052,6 +1072,14 @@ type Request_AgentCancel struct {
 	AgentCancel *AgentCancelRequest `protobuf:"bytes,190,opt,name=agent_cancel,json=agentCancel,proto3,oneof"`
 }
 
+type Request_Erase struct {
+	Erase *ErasureRequest `protobuf:"bytes,200,opt,name=erase,proto3,oneof"`
+}
+
+type Request_RevokingUsers struct {
+	RevokingUsers *ErasureRequest `protobuf:"bytes,201,opt,name=revoking_users,json=revokingUsers,proto3,oneof"`
+}
+
 func (*Request_Hello) isRequest_Kind() {}
 
 func (*Request_Cancel) isRequest_Kind() {}
@@ -1158,6 +1186,10 @@ func (*Request_ReadLeases) isRequest_Kind() {}
 
 func (*Request_AgentCancel) isRequest_Kind() {}
 
+func (*Request_Erase) isRequest_Kind() {}
+
+func (*Request_RevokingUsers) isRequest_Kind() {}
+
 type Response struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // the request's; 0: about the stream itself
@@ -1191,6 +1223,7 @@ type Response struct {
 	//	*Response_Noticed
 	//	*Response_ReadLeases
 	//	*Response_AgentCancelled
+	//	*Response_Erasure
 	//	*Response_LedShards
 	Kind          isResponse_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
@@ -1493,6 +1526,15 @@ func (x *Response) GetAgentCancelled() *AgentCancelled {
 	return nil
 }
 
+func (x *Response) GetErasure() *Erasure {
+	if x != nil {
+		if x, ok := x.Kind.(*Response_Erasure); ok {
+			return x.Erasure
+		}
+	}
+	return nil
+}
+
 func (x *Response) GetLedShards() *LedShards {
 	if x != nil {
 		if x, ok := x.Kind.(*Response_LedShards); ok {
@@ -1621,6 +1663,10 @@ type Response_AgentCancelled struct {
 	AgentCancelled *AgentCancelled `protobuf:"bytes,190,opt,name=agent_cancelled,json=agentCancelled,proto3,oneof"`
 }
 
+type Response_Erasure struct {
+	Erasure *Erasure `protobuf:"bytes,200,opt,name=erasure,proto3,oneof"`
+}
+
 type Response_LedShards struct {
 	LedShards *LedShards `protobuf:"bytes,25,opt,name=led_shards,json=ledShards,proto3,oneof"`
 }
@@ -1680,6 +1726,8 @@ func (*Response_Noticed) isResponse_Kind() {}
 func (*Response_ReadLeases) isResponse_Kind() {}
 
 func (*Response_AgentCancelled) isResponse_Kind() {}
+
+func (*Response_Erasure) isResponse_Kind() {}
 
 func (*Response_LedShards) isResponse_Kind() {}
 
@@ -6872,11 +6920,108 @@ func (x *LedShards) GetLed() []uint32 {
 	return nil
 }
 
+// ErasureRequest asks the leader of a group about deleted tenants and users. Request and answer are JSON.
+type ErasureRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Group         uint32                 `protobuf:"varint,1,opt,name=group,proto3" json:"group,omitempty"`
+	What          []byte                 `protobuf:"bytes,2,opt,name=what,proto3" json:"what,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ErasureRequest) Reset() {
+	*x = ErasureRequest{}
+	mi := &file_rpc_proto_msgTypes[81]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ErasureRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ErasureRequest) ProtoMessage() {}
+
+func (x *ErasureRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_rpc_proto_msgTypes[81]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ErasureRequest.ProtoReflect.Descriptor instead.
+func (*ErasureRequest) Descriptor() ([]byte, []int) {
+	return file_rpc_proto_rawDescGZIP(), []int{81}
+}
+
+func (x *ErasureRequest) GetGroup() uint32 {
+	if x != nil {
+		return x.Group
+	}
+	return 0
+}
+
+func (x *ErasureRequest) GetWhat() []byte {
+	if x != nil {
+		return x.What
+	}
+	return nil
+}
+
+type Erasure struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Answer        []byte                 `protobuf:"bytes,1,opt,name=answer,proto3" json:"answer,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Erasure) Reset() {
+	*x = Erasure{}
+	mi := &file_rpc_proto_msgTypes[82]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Erasure) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Erasure) ProtoMessage() {}
+
+func (x *Erasure) ProtoReflect() protoreflect.Message {
+	mi := &file_rpc_proto_msgTypes[82]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Erasure.ProtoReflect.Descriptor instead.
+func (*Erasure) Descriptor() ([]byte, []int) {
+	return file_rpc_proto_rawDescGZIP(), []int{82}
+}
+
+func (x *Erasure) GetAnswer() []byte {
+	if x != nil {
+		return x.Answer
+	}
+	return nil
+}
+
 var File_rpc_proto protoreflect.FileDescriptor
 
 const file_rpc_proto_rawDesc = "" +
 	"\n" +
-	"\trpc.proto\x12\rgrantd.rpc.v1\x1a\x1fgoogle/protobuf/timestamp.proto\"\xdb\x19\n" +
+	"\trpc.proto\x12\rgrantd.rpc.v1\x1a\x1fgoogle/protobuf/timestamp.proto\"\xdc\x1a\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x1d\n" +
 	"\n" +
@@ -6946,8 +7091,10 @@ const file_rpc_proto_rawDesc = "" +
 	"\x05retry\x18\xaa\x01 \x01(\v2\x12.grantd.rpc.v1.RefH\x00R\x05retry\x12D\n" +
 	"\vread_leases\x18\x96\x01 \x01(\v2 .grantd.rpc.v1.ReadLeasesRequestH\x00R\n" +
 	"readLeases\x12G\n" +
-	"\fagent_cancel\x18\xbe\x01 \x01(\v2!.grantd.rpc.v1.AgentCancelRequestH\x00R\vagentCancelB\x06\n" +
-	"\x04kind\"\xf2\v\n" +
+	"\fagent_cancel\x18\xbe\x01 \x01(\v2!.grantd.rpc.v1.AgentCancelRequestH\x00R\vagentCancel\x126\n" +
+	"\x05erase\x18\xc8\x01 \x01(\v2\x1d.grantd.rpc.v1.ErasureRequestH\x00R\x05erase\x12G\n" +
+	"\x0erevoking_users\x18\xc9\x01 \x01(\v2\x1d.grantd.rpc.v1.ErasureRequestH\x00R\rrevokingUsersB\x06\n" +
+	"\x04kind\"\xa7\f\n" +
 	"\bResponse\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x122\n" +
 	"\x05hello\x18\x04 \x01(\v2\x1a.grantd.rpc.v1.ServerHelloH\x00R\x05hello\x120\n" +
@@ -6980,7 +7127,8 @@ const file_rpc_proto_rawDesc = "" +
 	"\anoticed\x18x \x01(\v2\x16.grantd.rpc.v1.NoticedH\x00R\anoticed\x12=\n" +
 	"\vread_leases\x18\x96\x01 \x01(\v2\x19.grantd.rpc.v1.ReadLeasesH\x00R\n" +
 	"readLeases\x12I\n" +
-	"\x0fagent_cancelled\x18\xbe\x01 \x01(\v2\x1d.grantd.rpc.v1.AgentCancelledH\x00R\x0eagentCancelled\x129\n" +
+	"\x0fagent_cancelled\x18\xbe\x01 \x01(\v2\x1d.grantd.rpc.v1.AgentCancelledH\x00R\x0eagentCancelled\x123\n" +
+	"\aerasure\x18\xc8\x01 \x01(\v2\x16.grantd.rpc.v1.ErasureH\x00R\aerasure\x129\n" +
 	"\n" +
 	"led_shards\x18\x19 \x01(\v2\x18.grantd.rpc.v1.LedShardsH\x00R\tledShardsB\x06\n" +
 	"\x04kind\"Y\n" +
@@ -7434,7 +7582,12 @@ const file_rpc_proto_rawDesc = "" +
 	"\x10LedShardsRequest\"5\n" +
 	"\tLedShards\x12\x16\n" +
 	"\x06shards\x18\x01 \x01(\rR\x06shards\x12\x10\n" +
-	"\x03led\x18\x02 \x03(\rR\x03led*\x88\x04\n" +
+	"\x03led\x18\x02 \x03(\rR\x03led\":\n" +
+	"\x0eErasureRequest\x12\x14\n" +
+	"\x05group\x18\x01 \x01(\rR\x05group\x12\x12\n" +
+	"\x04what\x18\x02 \x01(\fR\x04what\"!\n" +
+	"\aErasure\x12\x16\n" +
+	"\x06answer\x18\x01 \x01(\fR\x06answer*\x88\x04\n" +
 	"\x04Code\x12\x14\n" +
 	"\x10CODE_UNSPECIFIED\x10\x00\x12\x11\n" +
 	"\rCODE_INTERNAL\x10\x01\x12\x16\n" +
@@ -7477,7 +7630,7 @@ func file_rpc_proto_rawDescGZIP() []byte {
 }
 
 var file_rpc_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_rpc_proto_msgTypes = make([]protoimpl.MessageInfo, 92)
+var file_rpc_proto_msgTypes = make([]protoimpl.MessageInfo, 94)
 var file_rpc_proto_goTypes = []any{
 	(Code)(0),                     // 0: grantd.rpc.v1.Code
 	(Fate_State)(0),               // 1: grantd.rpc.v1.Fate.State
@@ -7562,18 +7715,20 @@ var file_rpc_proto_goTypes = []any{
 	(*AgentCancelled)(nil),        // 80: grantd.rpc.v1.AgentCancelled
 	(*LedShardsRequest)(nil),      // 81: grantd.rpc.v1.LedShardsRequest
 	(*LedShards)(nil),             // 82: grantd.rpc.v1.LedShards
-	nil,                           // 83: grantd.rpc.v1.ImportRequest.VariablesEntry
-	nil,                           // 84: grantd.rpc.v1.ImportRequest.FactsEntry
-	nil,                           // 85: grantd.rpc.v1.ImportRequest.LabelsEntry
-	nil,                           // 86: grantd.rpc.v1.Account.VariablesEntry
-	nil,                           // 87: grantd.rpc.v1.Account.FactsEntry
-	nil,                           // 88: grantd.rpc.v1.Account.LabelsEntry
-	nil,                           // 89: grantd.rpc.v1.ListRequest.FactsEntry
-	nil,                           // 90: grantd.rpc.v1.ListRequest.VariablesEntry
-	nil,                           // 91: grantd.rpc.v1.ListRequest.LabelsEntry
-	nil,                           // 92: grantd.rpc.v1.EditRequest.LabelsEntry
-	nil,                           // 93: grantd.rpc.v1.Event.LabelsEntry
-	(*timestamppb.Timestamp)(nil), // 94: google.protobuf.Timestamp
+	(*ErasureRequest)(nil),        // 83: grantd.rpc.v1.ErasureRequest
+	(*Erasure)(nil),               // 84: grantd.rpc.v1.Erasure
+	nil,                           // 85: grantd.rpc.v1.ImportRequest.VariablesEntry
+	nil,                           // 86: grantd.rpc.v1.ImportRequest.FactsEntry
+	nil,                           // 87: grantd.rpc.v1.ImportRequest.LabelsEntry
+	nil,                           // 88: grantd.rpc.v1.Account.VariablesEntry
+	nil,                           // 89: grantd.rpc.v1.Account.FactsEntry
+	nil,                           // 90: grantd.rpc.v1.Account.LabelsEntry
+	nil,                           // 91: grantd.rpc.v1.ListRequest.FactsEntry
+	nil,                           // 92: grantd.rpc.v1.ListRequest.VariablesEntry
+	nil,                           // 93: grantd.rpc.v1.ListRequest.LabelsEntry
+	nil,                           // 94: grantd.rpc.v1.EditRequest.LabelsEntry
+	nil,                           // 95: grantd.rpc.v1.Event.LabelsEntry
+	(*timestamppb.Timestamp)(nil), // 96: google.protobuf.Timestamp
 }
 var file_rpc_proto_depIdxs = []int32{
 	4,   // 0: grantd.rpc.v1.Request.hello:type_name -> grantd.rpc.v1.ClientHello
@@ -7629,115 +7784,118 @@ var file_rpc_proto_depIdxs = []int32{
 	12,  // 50: grantd.rpc.v1.Request.retry:type_name -> grantd.rpc.v1.Ref
 	77,  // 51: grantd.rpc.v1.Request.read_leases:type_name -> grantd.rpc.v1.ReadLeasesRequest
 	79,  // 52: grantd.rpc.v1.Request.agent_cancel:type_name -> grantd.rpc.v1.AgentCancelRequest
-	5,   // 53: grantd.rpc.v1.Response.hello:type_name -> grantd.rpc.v1.ServerHello
-	9,   // 54: grantd.rpc.v1.Response.go_away:type_name -> grantd.rpc.v1.GoAway
-	8,   // 55: grantd.rpc.v1.Response.pong:type_name -> grantd.rpc.v1.Pong
-	10,  // 56: grantd.rpc.v1.Response.error:type_name -> grantd.rpc.v1.Error
-	14,  // 57: grantd.rpc.v1.Response.token:type_name -> grantd.rpc.v1.Token
-	20,  // 58: grantd.rpc.v1.Response.account:type_name -> grantd.rpc.v1.Account
-	19,  // 59: grantd.rpc.v1.Response.imported:type_name -> grantd.rpc.v1.Imported
-	23,  // 60: grantd.rpc.v1.Response.history:type_name -> grantd.rpc.v1.History
-	26,  // 61: grantd.rpc.v1.Response.page:type_name -> grantd.rpc.v1.Page
-	31,  // 62: grantd.rpc.v1.Response.fate:type_name -> grantd.rpc.v1.Fate
-	33,  // 63: grantd.rpc.v1.Response.taken:type_name -> grantd.rpc.v1.Taken
-	64,  // 64: grantd.rpc.v1.Response.written:type_name -> grantd.rpc.v1.Written
-	66,  // 65: grantd.rpc.v1.Response.joined:type_name -> grantd.rpc.v1.Joined
-	68,  // 66: grantd.rpc.v1.Response.promised:type_name -> grantd.rpc.v1.Promised
-	70,  // 67: grantd.rpc.v1.Response.status:type_name -> grantd.rpc.v1.Status
-	51,  // 68: grantd.rpc.v1.Response.outbox:type_name -> grantd.rpc.v1.Outbox
-	46,  // 69: grantd.rpc.v1.Response.noted:type_name -> grantd.rpc.v1.Noted
-	40,  // 70: grantd.rpc.v1.Response.holders:type_name -> grantd.rpc.v1.Holders
-	42,  // 71: grantd.rpc.v1.Response.users:type_name -> grantd.rpc.v1.Users
-	54,  // 72: grantd.rpc.v1.Response.deliveries:type_name -> grantd.rpc.v1.Deliveries
-	56,  // 73: grantd.rpc.v1.Response.sealed:type_name -> grantd.rpc.v1.Sealed
-	58,  // 74: grantd.rpc.v1.Response.audit:type_name -> grantd.rpc.v1.Audit
-	60,  // 75: grantd.rpc.v1.Response.health:type_name -> grantd.rpc.v1.Health
-	62,  // 76: grantd.rpc.v1.Response.exported:type_name -> grantd.rpc.v1.Exported
-	76,  // 77: grantd.rpc.v1.Response.checked:type_name -> grantd.rpc.v1.Checked
-	29,  // 78: grantd.rpc.v1.Response.noticed:type_name -> grantd.rpc.v1.Noticed
-	78,  // 79: grantd.rpc.v1.Response.read_leases:type_name -> grantd.rpc.v1.ReadLeases
-	80,  // 80: grantd.rpc.v1.Response.agent_cancelled:type_name -> grantd.rpc.v1.AgentCancelled
-	82,  // 81: grantd.rpc.v1.Response.led_shards:type_name -> grantd.rpc.v1.LedShards
-	0,   // 82: grantd.rpc.v1.Error.code:type_name -> grantd.rpc.v1.Code
-	11,  // 83: grantd.rpc.v1.Error.unavailable:type_name -> grantd.rpc.v1.Unavailable
-	0,   // 84: grantd.rpc.v1.Error.exact:type_name -> grantd.rpc.v1.Code
-	12,  // 85: grantd.rpc.v1.TokenRequest.ref:type_name -> grantd.rpc.v1.Ref
-	94,  // 86: grantd.rpc.v1.Token.expires_at:type_name -> google.protobuf.Timestamp
-	15,  // 87: grantd.rpc.v1.Token.api_errors:type_name -> grantd.rpc.v1.APIErrors
-	94,  // 88: grantd.rpc.v1.Token.replaces_at:type_name -> google.protobuf.Timestamp
-	12,  // 89: grantd.rpc.v1.RefreshRequest.ref:type_name -> grantd.rpc.v1.Ref
-	12,  // 90: grantd.rpc.v1.ImportRequest.ref:type_name -> grantd.rpc.v1.Ref
-	94,  // 91: grantd.rpc.v1.ImportRequest.expires_at:type_name -> google.protobuf.Timestamp
-	83,  // 92: grantd.rpc.v1.ImportRequest.variables:type_name -> grantd.rpc.v1.ImportRequest.VariablesEntry
-	84,  // 93: grantd.rpc.v1.ImportRequest.facts:type_name -> grantd.rpc.v1.ImportRequest.FactsEntry
-	94,  // 94: grantd.rpc.v1.ImportRequest.refresh_expires_at:type_name -> google.protobuf.Timestamp
-	85,  // 95: grantd.rpc.v1.ImportRequest.labels:type_name -> grantd.rpc.v1.ImportRequest.LabelsEntry
-	17,  // 96: grantd.rpc.v1.ImportNewerRequest.import:type_name -> grantd.rpc.v1.ImportRequest
-	20,  // 97: grantd.rpc.v1.Imported.account:type_name -> grantd.rpc.v1.Account
-	12,  // 98: grantd.rpc.v1.Account.ref:type_name -> grantd.rpc.v1.Ref
-	94,  // 99: grantd.rpc.v1.Account.expires_at:type_name -> google.protobuf.Timestamp
-	94,  // 100: grantd.rpc.v1.Account.refresh_expires_at:type_name -> google.protobuf.Timestamp
-	94,  // 101: grantd.rpc.v1.Account.next_refresh_at:type_name -> google.protobuf.Timestamp
-	94,  // 102: grantd.rpc.v1.Account.last_refresh_at:type_name -> google.protobuf.Timestamp
-	94,  // 103: grantd.rpc.v1.Account.created_at:type_name -> google.protobuf.Timestamp
-	94,  // 104: grantd.rpc.v1.Account.updated_at:type_name -> google.protobuf.Timestamp
-	86,  // 105: grantd.rpc.v1.Account.variables:type_name -> grantd.rpc.v1.Account.VariablesEntry
-	87,  // 106: grantd.rpc.v1.Account.facts:type_name -> grantd.rpc.v1.Account.FactsEntry
-	94,  // 107: grantd.rpc.v1.Account.adopted_at:type_name -> google.protobuf.Timestamp
-	94,  // 108: grantd.rpc.v1.Account.logins:type_name -> google.protobuf.Timestamp
-	94,  // 109: grantd.rpc.v1.Account.credential_expires_at:type_name -> google.protobuf.Timestamp
-	88,  // 110: grantd.rpc.v1.Account.labels:type_name -> grantd.rpc.v1.Account.LabelsEntry
-	94,  // 111: grantd.rpc.v1.Account.handed_back_at:type_name -> google.protobuf.Timestamp
-	94,  // 112: grantd.rpc.v1.Account.handover_since:type_name -> google.protobuf.Timestamp
-	94,  // 113: grantd.rpc.v1.Account.checked_at:type_name -> google.protobuf.Timestamp
-	94,  // 114: grantd.rpc.v1.Account.refused_since:type_name -> google.protobuf.Timestamp
-	21,  // 115: grantd.rpc.v1.Account.wait:type_name -> grantd.rpc.v1.Wait
-	94,  // 116: grantd.rpc.v1.Wait.until:type_name -> google.protobuf.Timestamp
-	12,  // 117: grantd.rpc.v1.HistoryRequest.ref:type_name -> grantd.rpc.v1.Ref
-	24,  // 118: grantd.rpc.v1.History.lines:type_name -> grantd.rpc.v1.Line
-	94,  // 119: grantd.rpc.v1.Line.at:type_name -> google.protobuf.Timestamp
-	12,  // 120: grantd.rpc.v1.ListRequest.after:type_name -> grantd.rpc.v1.Ref
-	89,  // 121: grantd.rpc.v1.ListRequest.facts:type_name -> grantd.rpc.v1.ListRequest.FactsEntry
-	90,  // 122: grantd.rpc.v1.ListRequest.variables:type_name -> grantd.rpc.v1.ListRequest.VariablesEntry
-	91,  // 123: grantd.rpc.v1.ListRequest.labels:type_name -> grantd.rpc.v1.ListRequest.LabelsEntry
-	20,  // 124: grantd.rpc.v1.Page.accounts:type_name -> grantd.rpc.v1.Account
-	12,  // 125: grantd.rpc.v1.Page.next:type_name -> grantd.rpc.v1.Ref
-	25,  // 126: grantd.rpc.v1.ShardPageRequest.list:type_name -> grantd.rpc.v1.ListRequest
-	12,  // 127: grantd.rpc.v1.NoticeRequest.ref:type_name -> grantd.rpc.v1.Ref
-	94,  // 128: grantd.rpc.v1.NoticeRequest.occurred_at:type_name -> google.protobuf.Timestamp
-	12,  // 129: grantd.rpc.v1.FateRequest.ref:type_name -> grantd.rpc.v1.Ref
-	1,   // 130: grantd.rpc.v1.Fate.state:type_name -> grantd.rpc.v1.Fate.State
-	12,  // 131: grantd.rpc.v1.OfferRequest.ref:type_name -> grantd.rpc.v1.Ref
-	12,  // 132: grantd.rpc.v1.DisconnectRequest.ref:type_name -> grantd.rpc.v1.Ref
-	94,  // 133: grantd.rpc.v1.DisconnectRequest.unless_connected_since:type_name -> google.protobuf.Timestamp
-	12,  // 134: grantd.rpc.v1.HandoverRequest.ref:type_name -> grantd.rpc.v1.Ref
-	12,  // 135: grantd.rpc.v1.AdoptRequest.ref:type_name -> grantd.rpc.v1.Ref
-	12,  // 136: grantd.rpc.v1.RenameRequest.ref:type_name -> grantd.rpc.v1.Ref
-	12,  // 137: grantd.rpc.v1.EditRequest.ref:type_name -> grantd.rpc.v1.Ref
-	92,  // 138: grantd.rpc.v1.EditRequest.labels:type_name -> grantd.rpc.v1.EditRequest.LabelsEntry
-	12,  // 139: grantd.rpc.v1.HoldersRequest.but:type_name -> grantd.rpc.v1.Ref
-	12,  // 140: grantd.rpc.v1.HandoutRequest.ref:type_name -> grantd.rpc.v1.Ref
-	12,  // 141: grantd.rpc.v1.LinkEndRequest.ref:type_name -> grantd.rpc.v1.Ref
-	12,  // 142: grantd.rpc.v1.ScopeRefusalRequest.ref:type_name -> grantd.rpc.v1.Ref
-	47,  // 143: grantd.rpc.v1.TellRequest.put:type_name -> grantd.rpc.v1.PutRequest
-	49,  // 144: grantd.rpc.v1.TellRequest.events:type_name -> grantd.rpc.v1.Event
-	12,  // 145: grantd.rpc.v1.Event.ref:type_name -> grantd.rpc.v1.Ref
-	94,  // 146: grantd.rpc.v1.Event.at:type_name -> google.protobuf.Timestamp
-	93,  // 147: grantd.rpc.v1.Event.labels:type_name -> grantd.rpc.v1.Event.LabelsEntry
-	52,  // 148: grantd.rpc.v1.Outbox.events:type_name -> grantd.rpc.v1.StoredEvent
-	49,  // 149: grantd.rpc.v1.StoredEvent.event:type_name -> grantd.rpc.v1.Event
-	71,  // 150: grantd.rpc.v1.Status.groups:type_name -> grantd.rpc.v1.GroupStatus
-	72,  // 151: grantd.rpc.v1.GroupStatus.end:type_name -> grantd.rpc.v1.LogEnd
-	10,  // 152: grantd.rpc.v1.SnapshotPart.error:type_name -> grantd.rpc.v1.Error
-	2,   // 153: grantd.rpc.v1.Actors.Exchange:input_type -> grantd.rpc.v1.Request
-	73,  // 154: grantd.rpc.v1.Actors.Snapshot:input_type -> grantd.rpc.v1.SnapshotRequest
-	3,   // 155: grantd.rpc.v1.Actors.Exchange:output_type -> grantd.rpc.v1.Response
-	74,  // 156: grantd.rpc.v1.Actors.Snapshot:output_type -> grantd.rpc.v1.SnapshotPart
-	155, // [155:157] is the sub-list for method output_type
-	153, // [153:155] is the sub-list for method input_type
-	153, // [153:153] is the sub-list for extension type_name
-	153, // [153:153] is the sub-list for extension extendee
-	0,   // [0:153] is the sub-list for field type_name
+	83,  // 53: grantd.rpc.v1.Request.erase:type_name -> grantd.rpc.v1.ErasureRequest
+	83,  // 54: grantd.rpc.v1.Request.revoking_users:type_name -> grantd.rpc.v1.ErasureRequest
+	5,   // 55: grantd.rpc.v1.Response.hello:type_name -> grantd.rpc.v1.ServerHello
+	9,   // 56: grantd.rpc.v1.Response.go_away:type_name -> grantd.rpc.v1.GoAway
+	8,   // 57: grantd.rpc.v1.Response.pong:type_name -> grantd.rpc.v1.Pong
+	10,  // 58: grantd.rpc.v1.Response.error:type_name -> grantd.rpc.v1.Error
+	14,  // 59: grantd.rpc.v1.Response.token:type_name -> grantd.rpc.v1.Token
+	20,  // 60: grantd.rpc.v1.Response.account:type_name -> grantd.rpc.v1.Account
+	19,  // 61: grantd.rpc.v1.Response.imported:type_name -> grantd.rpc.v1.Imported
+	23,  // 62: grantd.rpc.v1.Response.history:type_name -> grantd.rpc.v1.History
+	26,  // 63: grantd.rpc.v1.Response.page:type_name -> grantd.rpc.v1.Page
+	31,  // 64: grantd.rpc.v1.Response.fate:type_name -> grantd.rpc.v1.Fate
+	33,  // 65: grantd.rpc.v1.Response.taken:type_name -> grantd.rpc.v1.Taken
+	64,  // 66: grantd.rpc.v1.Response.written:type_name -> grantd.rpc.v1.Written
+	66,  // 67: grantd.rpc.v1.Response.joined:type_name -> grantd.rpc.v1.Joined
+	68,  // 68: grantd.rpc.v1.Response.promised:type_name -> grantd.rpc.v1.Promised
+	70,  // 69: grantd.rpc.v1.Response.status:type_name -> grantd.rpc.v1.Status
+	51,  // 70: grantd.rpc.v1.Response.outbox:type_name -> grantd.rpc.v1.Outbox
+	46,  // 71: grantd.rpc.v1.Response.noted:type_name -> grantd.rpc.v1.Noted
+	40,  // 72: grantd.rpc.v1.Response.holders:type_name -> grantd.rpc.v1.Holders
+	42,  // 73: grantd.rpc.v1.Response.users:type_name -> grantd.rpc.v1.Users
+	54,  // 74: grantd.rpc.v1.Response.deliveries:type_name -> grantd.rpc.v1.Deliveries
+	56,  // 75: grantd.rpc.v1.Response.sealed:type_name -> grantd.rpc.v1.Sealed
+	58,  // 76: grantd.rpc.v1.Response.audit:type_name -> grantd.rpc.v1.Audit
+	60,  // 77: grantd.rpc.v1.Response.health:type_name -> grantd.rpc.v1.Health
+	62,  // 78: grantd.rpc.v1.Response.exported:type_name -> grantd.rpc.v1.Exported
+	76,  // 79: grantd.rpc.v1.Response.checked:type_name -> grantd.rpc.v1.Checked
+	29,  // 80: grantd.rpc.v1.Response.noticed:type_name -> grantd.rpc.v1.Noticed
+	78,  // 81: grantd.rpc.v1.Response.read_leases:type_name -> grantd.rpc.v1.ReadLeases
+	80,  // 82: grantd.rpc.v1.Response.agent_cancelled:type_name -> grantd.rpc.v1.AgentCancelled
+	84,  // 83: grantd.rpc.v1.Response.erasure:type_name -> grantd.rpc.v1.Erasure
+	82,  // 84: grantd.rpc.v1.Response.led_shards:type_name -> grantd.rpc.v1.LedShards
+	0,   // 85: grantd.rpc.v1.Error.code:type_name -> grantd.rpc.v1.Code
+	11,  // 86: grantd.rpc.v1.Error.unavailable:type_name -> grantd.rpc.v1.Unavailable
+	0,   // 87: grantd.rpc.v1.Error.exact:type_name -> grantd.rpc.v1.Code
+	12,  // 88: grantd.rpc.v1.TokenRequest.ref:type_name -> grantd.rpc.v1.Ref
+	96,  // 89: grantd.rpc.v1.Token.expires_at:type_name -> google.protobuf.Timestamp
+	15,  // 90: grantd.rpc.v1.Token.api_errors:type_name -> grantd.rpc.v1.APIErrors
+	96,  // 91: grantd.rpc.v1.Token.replaces_at:type_name -> google.protobuf.Timestamp
+	12,  // 92: grantd.rpc.v1.RefreshRequest.ref:type_name -> grantd.rpc.v1.Ref
+	12,  // 93: grantd.rpc.v1.ImportRequest.ref:type_name -> grantd.rpc.v1.Ref
+	96,  // 94: grantd.rpc.v1.ImportRequest.expires_at:type_name -> google.protobuf.Timestamp
+	85,  // 95: grantd.rpc.v1.ImportRequest.variables:type_name -> grantd.rpc.v1.ImportRequest.VariablesEntry
+	86,  // 96: grantd.rpc.v1.ImportRequest.facts:type_name -> grantd.rpc.v1.ImportRequest.FactsEntry
+	96,  // 97: grantd.rpc.v1.ImportRequest.refresh_expires_at:type_name -> google.protobuf.Timestamp
+	87,  // 98: grantd.rpc.v1.ImportRequest.labels:type_name -> grantd.rpc.v1.ImportRequest.LabelsEntry
+	17,  // 99: grantd.rpc.v1.ImportNewerRequest.import:type_name -> grantd.rpc.v1.ImportRequest
+	20,  // 100: grantd.rpc.v1.Imported.account:type_name -> grantd.rpc.v1.Account
+	12,  // 101: grantd.rpc.v1.Account.ref:type_name -> grantd.rpc.v1.Ref
+	96,  // 102: grantd.rpc.v1.Account.expires_at:type_name -> google.protobuf.Timestamp
+	96,  // 103: grantd.rpc.v1.Account.refresh_expires_at:type_name -> google.protobuf.Timestamp
+	96,  // 104: grantd.rpc.v1.Account.next_refresh_at:type_name -> google.protobuf.Timestamp
+	96,  // 105: grantd.rpc.v1.Account.last_refresh_at:type_name -> google.protobuf.Timestamp
+	96,  // 106: grantd.rpc.v1.Account.created_at:type_name -> google.protobuf.Timestamp
+	96,  // 107: grantd.rpc.v1.Account.updated_at:type_name -> google.protobuf.Timestamp
+	88,  // 108: grantd.rpc.v1.Account.variables:type_name -> grantd.rpc.v1.Account.VariablesEntry
+	89,  // 109: grantd.rpc.v1.Account.facts:type_name -> grantd.rpc.v1.Account.FactsEntry
+	96,  // 110: grantd.rpc.v1.Account.adopted_at:type_name -> google.protobuf.Timestamp
+	96,  // 111: grantd.rpc.v1.Account.logins:type_name -> google.protobuf.Timestamp
+	96,  // 112: grantd.rpc.v1.Account.credential_expires_at:type_name -> google.protobuf.Timestamp
+	90,  // 113: grantd.rpc.v1.Account.labels:type_name -> grantd.rpc.v1.Account.LabelsEntry
+	96,  // 114: grantd.rpc.v1.Account.handed_back_at:type_name -> google.protobuf.Timestamp
+	96,  // 115: grantd.rpc.v1.Account.handover_since:type_name -> google.protobuf.Timestamp
+	96,  // 116: grantd.rpc.v1.Account.checked_at:type_name -> google.protobuf.Timestamp
+	96,  // 117: grantd.rpc.v1.Account.refused_since:type_name -> google.protobuf.Timestamp
+	21,  // 118: grantd.rpc.v1.Account.wait:type_name -> grantd.rpc.v1.Wait
+	96,  // 119: grantd.rpc.v1.Wait.until:type_name -> google.protobuf.Timestamp
+	12,  // 120: grantd.rpc.v1.HistoryRequest.ref:type_name -> grantd.rpc.v1.Ref
+	24,  // 121: grantd.rpc.v1.History.lines:type_name -> grantd.rpc.v1.Line
+	96,  // 122: grantd.rpc.v1.Line.at:type_name -> google.protobuf.Timestamp
+	12,  // 123: grantd.rpc.v1.ListRequest.after:type_name -> grantd.rpc.v1.Ref
+	91,  // 124: grantd.rpc.v1.ListRequest.facts:type_name -> grantd.rpc.v1.ListRequest.FactsEntry
+	92,  // 125: grantd.rpc.v1.ListRequest.variables:type_name -> grantd.rpc.v1.ListRequest.VariablesEntry
+	93,  // 126: grantd.rpc.v1.ListRequest.labels:type_name -> grantd.rpc.v1.ListRequest.LabelsEntry
+	20,  // 127: grantd.rpc.v1.Page.accounts:type_name -> grantd.rpc.v1.Account
+	12,  // 128: grantd.rpc.v1.Page.next:type_name -> grantd.rpc.v1.Ref
+	25,  // 129: grantd.rpc.v1.ShardPageRequest.list:type_name -> grantd.rpc.v1.ListRequest
+	12,  // 130: grantd.rpc.v1.NoticeRequest.ref:type_name -> grantd.rpc.v1.Ref
+	96,  // 131: grantd.rpc.v1.NoticeRequest.occurred_at:type_name -> google.protobuf.Timestamp
+	12,  // 132: grantd.rpc.v1.FateRequest.ref:type_name -> grantd.rpc.v1.Ref
+	1,   // 133: grantd.rpc.v1.Fate.state:type_name -> grantd.rpc.v1.Fate.State
+	12,  // 134: grantd.rpc.v1.OfferRequest.ref:type_name -> grantd.rpc.v1.Ref
+	12,  // 135: grantd.rpc.v1.DisconnectRequest.ref:type_name -> grantd.rpc.v1.Ref
+	96,  // 136: grantd.rpc.v1.DisconnectRequest.unless_connected_since:type_name -> google.protobuf.Timestamp
+	12,  // 137: grantd.rpc.v1.HandoverRequest.ref:type_name -> grantd.rpc.v1.Ref
+	12,  // 138: grantd.rpc.v1.AdoptRequest.ref:type_name -> grantd.rpc.v1.Ref
+	12,  // 139: grantd.rpc.v1.RenameRequest.ref:type_name -> grantd.rpc.v1.Ref
+	12,  // 140: grantd.rpc.v1.EditRequest.ref:type_name -> grantd.rpc.v1.Ref
+	94,  // 141: grantd.rpc.v1.EditRequest.labels:type_name -> grantd.rpc.v1.EditRequest.LabelsEntry
+	12,  // 142: grantd.rpc.v1.HoldersRequest.but:type_name -> grantd.rpc.v1.Ref
+	12,  // 143: grantd.rpc.v1.HandoutRequest.ref:type_name -> grantd.rpc.v1.Ref
+	12,  // 144: grantd.rpc.v1.LinkEndRequest.ref:type_name -> grantd.rpc.v1.Ref
+	12,  // 145: grantd.rpc.v1.ScopeRefusalRequest.ref:type_name -> grantd.rpc.v1.Ref
+	47,  // 146: grantd.rpc.v1.TellRequest.put:type_name -> grantd.rpc.v1.PutRequest
+	49,  // 147: grantd.rpc.v1.TellRequest.events:type_name -> grantd.rpc.v1.Event
+	12,  // 148: grantd.rpc.v1.Event.ref:type_name -> grantd.rpc.v1.Ref
+	96,  // 149: grantd.rpc.v1.Event.at:type_name -> google.protobuf.Timestamp
+	95,  // 150: grantd.rpc.v1.Event.labels:type_name -> grantd.rpc.v1.Event.LabelsEntry
+	52,  // 151: grantd.rpc.v1.Outbox.events:type_name -> grantd.rpc.v1.StoredEvent
+	49,  // 152: grantd.rpc.v1.StoredEvent.event:type_name -> grantd.rpc.v1.Event
+	71,  // 153: grantd.rpc.v1.Status.groups:type_name -> grantd.rpc.v1.GroupStatus
+	72,  // 154: grantd.rpc.v1.GroupStatus.end:type_name -> grantd.rpc.v1.LogEnd
+	10,  // 155: grantd.rpc.v1.SnapshotPart.error:type_name -> grantd.rpc.v1.Error
+	2,   // 156: grantd.rpc.v1.Actors.Exchange:input_type -> grantd.rpc.v1.Request
+	73,  // 157: grantd.rpc.v1.Actors.Snapshot:input_type -> grantd.rpc.v1.SnapshotRequest
+	3,   // 158: grantd.rpc.v1.Actors.Exchange:output_type -> grantd.rpc.v1.Response
+	74,  // 159: grantd.rpc.v1.Actors.Snapshot:output_type -> grantd.rpc.v1.SnapshotPart
+	158, // [158:160] is the sub-list for method output_type
+	156, // [156:158] is the sub-list for method input_type
+	156, // [156:156] is the sub-list for extension type_name
+	156, // [156:156] is the sub-list for extension extendee
+	0,   // [0:156] is the sub-list for field type_name
 }
 
 func init() { file_rpc_proto_init() }
@@ -7799,6 +7957,8 @@ func file_rpc_proto_init() {
 		(*Request_Retry)(nil),
 		(*Request_ReadLeases)(nil),
 		(*Request_AgentCancel)(nil),
+		(*Request_Erase)(nil),
+		(*Request_RevokingUsers)(nil),
 	}
 	file_rpc_proto_msgTypes[1].OneofWrappers = []any{
 		(*Response_Hello)(nil),
@@ -7829,6 +7989,7 @@ func file_rpc_proto_init() {
 		(*Response_Noticed)(nil),
 		(*Response_ReadLeases)(nil),
 		(*Response_AgentCancelled)(nil),
+		(*Response_Erasure)(nil),
 		(*Response_LedShards)(nil),
 	}
 	file_rpc_proto_msgTypes[14].OneofWrappers = []any{}
@@ -7841,7 +8002,7 @@ func file_rpc_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_rpc_proto_rawDesc), len(file_rpc_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   92,
+			NumMessages:   94,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

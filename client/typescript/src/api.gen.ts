@@ -944,6 +944,8 @@ export type DeletionReceipt = {
   accounts: number
   /** The number of grants with each outcome. */
   grants: Record<string, number>
+  /** What is left, and until when. It is absent in receipts of version 1.0.0 and earlier. */
+  remains?: Array<Remainder>
 }
 
 /** One event on its way to one webhook. */
@@ -2488,6 +2490,16 @@ export type RefreshedAccount = Account & {
   token?: Token
 }
 
+/** Something that is left of a deleted tenant or user. */
+export type Remainder = {
+  /** One of `files`, `audit_log`, `scheduled_backups`, `backups`, `events` and `deletion_record`. */
+  where: string
+  /** A description for people. */
+  what: string
+  /** When it will be gone. It is null if grantd knows no such time. */
+  until: (string | null)
+}
+
 /** The deliveries to send again. Choose exactly one of `delivery`, `parked`, `pending`, or a period. */
 export type Replay = {
   /** The id of one delivery. */
@@ -2851,6 +2863,8 @@ export type TenantDeletion = {
   /** The id of the API key that made the request. */
   asked_by: string
   done_at: (string | null)
+  /** What is left, and until when. It is absent until the deletion is done. */
+  remains?: Array<Remainder>
 }
 
 /** A page of tenants. */

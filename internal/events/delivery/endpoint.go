@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/erasure"
 )
 
 // AllEvents in an end point's list means all types of events except
@@ -31,7 +32,8 @@ type Endpoint struct {
 
 // Wants reports whether the end point gets an event while it is enabled.
 func (e *Endpoint) Wants(ev *model.Event) bool {
-	return (e.Tenant == "" || e.Tenant == ev.Ref.Tenant) &&
+	ofTenant := e.Tenant == ev.Ref.Tenant && !erasure.OfErasedTenant(ev)
+	return (e.Tenant == "" || ofTenant) &&
 		(e.Integrations == nil || model.AnySelectsIntegration(e.Integrations, ev.Integration)) &&
 		(slices.Contains(e.Events, string(ev.Type)) || ev.Type != model.EventRefreshed && slices.Contains(e.Events, AllEvents))
 }

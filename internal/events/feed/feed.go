@@ -66,6 +66,8 @@ const (
 	defaultMaxPerReader = 64
 	// page is how many events of a group a stream reads at once.
 	page = 64
+	// pageLife is how long a slow stream uses a page. Then it reads the rest again, which may have been redacted.
+	pageLife = time.Second
 )
 
 // Counters count from the moment when the feed was made.

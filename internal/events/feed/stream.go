@@ -28,6 +28,7 @@ type Stream struct {
 	pos     position // after the last event that was returned or skipped
 	group   int      // the group of the pending events
 	pending []model.StoredEvent
+	readAt  time.Time      // of the pending events
 	dropped model.EventPos // 0, or up to where all events of that group are gone
 	turn    int            // the group that is checked first
 	unread  []unread
@@ -70,6 +71,9 @@ func (s *Stream) TryNext(ctx context.Context) (item Item, ok bool, err error) {
 		return Item{}, false, err
 	}
 	defer leave()
+	if time.Since(s.readAt) > pageLife {
+		s.pending = nil
+	}
 	for {
 		if item, ok = s.take(); ok {
 			return item, true, nil
@@ -173,7 +177,7 @@ func (s *Stream) fill(ctx context.Context, group int) {
 		return
 	}
 	*r = unread{}
-	s.group, s.pending = group, p.Events
+	s.group, s.pending, s.readAt = group, p.Events, time.Now()
 }
 
 // nextRetry returns when a group that could not be read is read again. It returns zero if

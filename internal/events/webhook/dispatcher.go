@@ -3,7 +3,6 @@ package webhook
 import (
 	"context"
 	"errors"
-	"fmt"
 	"log/slog"
 	"math/rand/v2"
 	"net/http"
@@ -101,14 +100,9 @@ func (d *Dispatcher) Lead(id uint16, store Store) {
 	d.mu.Unlock()
 	go func() {
 		defer close(g.ended)
-		select {
-		case <-d.begin:
-		case <-g.drain:
-			return
-		case <-ctx.Done():
-			return
+		if g.awaitBegin(ctx) {
+			g.run(ctx)
 		}
-		g.run(ctx)
 		g.flights.Wait()
 	}()
 }
@@ -149,26 +143,15 @@ func (d *Dispatcher) Stop(ctx context.Context) {
 
 // Replay repeats deliveries of a group. The error is model.ErrNotOwner if this node does
 // not own the group, and model.ErrNotFound if there is no such delivery.
-func (d *Dispatcher) Replay(ctx context.Context, group uint16, r delivery.Replay) (delivery.Replayed, error) {
+func (d *Dispatcher) Replay(ctx context.Context, id uint16, r delivery.Replay) (out delivery.Replayed, err error) {
 	if err := r.Validate(); err != nil {
 		return delivery.Replayed{}, err
 	}
-	d.mu.Lock()
-	g := d.groups[group]
-	d.mu.Unlock()
-	if g == nil {
-		return delivery.Replayed{}, fmt.Errorf("%w: deliveries of group %d", model.ErrNotOwner, group)
-	}
-	ask := &ask{ctx: ctx, replay: r, done: make(chan struct{})}
-	select {
-	case g.asks <- ask:
-	case <-g.ended:
-		return delivery.Replayed{}, fmt.Errorf("%w: deliveries of group %d", model.ErrNotOwner, group)
-	case <-ctx.Done():
-		return delivery.Replayed{}, context.Cause(ctx)
-	}
-	<-ask.done
-	return ask.replayed, ask.err
+	err = d.inGroup(ctx, id, func(ctx context.Context, g *group) (err error) {
+		out, err = g.replay(ctx, &r)
+		return err
+	})
+	return out, err
 }
 
 // Test sends a message of TypeTest to an end point, once, and returns the result. The end

@@ -189,9 +189,7 @@ func (g *group) wait(ctx context.Context, more bool, next time.Time, grown, chan
 	case r := <-g.results:
 		g.arrive(r)
 	case a := <-g.asks:
-		a.replayed, a.err = g.replay(ctx, a)
-		close(a.done)
-		if a.err != nil { // it is not known what part of it was committed
+		if !g.answer(ctx, a) {
 			return g.load()
 		}
 	case <-drain:

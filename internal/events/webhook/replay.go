@@ -10,23 +10,8 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
-// ask is a request to the group's goroutine.
-type ask struct {
-	ctx    context.Context
-	replay delivery.Replay
-	done   chan struct{} // closed when the fields below are set
-
-	replayed delivery.Replayed
-	err      error
-}
-
 // replay makes deliveries pending again, oldest first, in steps.
-func (g *group) replay(ctx context.Context, a *ask) (out delivery.Replayed, err error) {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	stop := context.AfterFunc(a.ctx, cancel)
-	defer stop()
-	r := &a.replay
+func (g *group) replay(ctx context.Context, r *delivery.Replay) (out delivery.Replayed, err error) {
 	s := g.standings[r.Webhook]
 	if s == nil {
 		return out, nil
@@ -51,7 +36,7 @@ func (g *group) replay(ctx context.Context, a *ask) (out delivery.Replayed, err 
 		if from = next; next == (delivery.Place{}) {
 			return out, nil
 		}
-		if out.Count >= delivery.MaxReplay || a.ctx.Err() != nil {
+		if out.Count >= delivery.MaxReplay || ctx.Err() != nil {
 			out.Next = next
 			return out, nil
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/grantd/grantd/internal/events/delivery"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/erasure"
 )
 
 // settle stores the results of attempts, all in one step.
@@ -74,6 +75,9 @@ func (g *group) settleOne(t *tally, r *result, now time.Time, outcomes *tallied)
 		return nil
 	}
 	after := g.d.policy.decide(d, &r.attempt, now, draw())
+	if erasure.IsRedacted(&d.Event) {
+		after.Answer = "" // The attempt may have begun before the redaction, and the answer may quote the event.
+	}
 	switch after.State {
 	case delivery.Delivered:
 		outcomes.delivered++

@@ -8,6 +8,8 @@
 //   - A guarded request ends no grant that was given since an earlier revocation (repeat.go).
 //   - A report says of each grant what the account's history says, and nothing else.
 //   - The keys of a tenant are destroyed last, when nothing that they have sealed is needed.
+//   - A deletion is done only when the copies in events, deliveries, links and batches are erased. If a
+//     node of an earlier version prevents that, they are erased after its upgrade (erase.go).
 //
 // A job is a record in the registry ([registry.Job]). The leader of the meta group does the work
 // in small steps (work.go), and notes after each how far it is. disconnect.go, outcomes.go and

@@ -32,6 +32,7 @@ type Config struct {
 	Accounts func() Accounts // called for each step
 	Registry *registry.Registry
 	Keys     Keys
+	Copies   Copies
 	// DeleteLinks deletes the connect links of a tenant or, if user is not empty, of that user of it.
 	DeleteLinks func(ctx context.Context, tenant, user string) error
 	// Leads reports whether this node leads the meta group. It does not block.
@@ -42,17 +43,21 @@ type Config struct {
 // Offboarding does the jobs. Methods may be called concurrently.
 type Offboarding struct {
 	Config
-	wake chan struct{}
+	wake, wakeErasures chan struct{}
 }
 
 // New returns an Offboarding. One goroutine must call [Offboarding.Run].
-func New(c Config) *Offboarding { return &Offboarding{Config: c, wake: make(chan struct{}, 1)} }
+func New(c Config) *Offboarding {
+	return &Offboarding{Config: c, wake: make(chan struct{}, 1), wakeErasures: make(chan struct{}, 1)}
+}
 
 // Wake says that jobs were written, or that this node leads the meta group now. It does not block.
 func (o *Offboarding) Wake() {
-	select {
-	case o.wake <- struct{}{}:
-	default:
+	for _, wake := range []chan struct{}{o.wake, o.wakeErasures} {
+		select {
+		case wake <- struct{}{}:
+		default:
+		}
 	}
 }
 

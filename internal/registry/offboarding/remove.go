@@ -3,6 +3,8 @@ package offboarding
 import (
 	"context"
 	"errors"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
@@ -19,7 +21,13 @@ func (o *Offboarding) remove(ctx context.Context, j registry.Job, w *work) error
 	if err != nil {
 		return err
 	}
+	if err := o.noteRemoval(ctx, j, page.Accounts); err != nil {
+		return err
+	}
 	err = each(page.Accounts, func(a model.Account) error {
+		if err := o.eraseFromIncident(ctx, a); err != nil && !gone(err) {
+			return err
+		}
 		err := o.Accounts().Remove(ctx, a.Ref)
 		if errors.Is(err, model.ErrExists) { // it was imported a moment before the deletion began
 			_, err = o.Accounts().Disconnect(ctx, a.Ref, model.RevokeAuto)
@@ -43,7 +51,47 @@ func (o *Offboarding) remove(ctx context.Context, j registry.Job, w *work) error
 	return o.finish(ctx, j, w)
 }
 
-// finish ends a deletion. That of a whole tenant destroys the tenant's sealing keys.
+// maxRemoved bounds the accounts in the record of a user's deletion. Of further accounts, only the copies that name
+// the user are erased.
+const maxRemoved = 1000
+
+// noteRemoval records the accounts of a user before they are removed.
+func (o *Offboarding) noteRemoval(ctx context.Context, j registry.Job, accounts []model.Account) error {
+	if j.User == "" || len(accounts) == 0 || len(j.Removed) >= maxRemoved {
+		return nil
+	}
+	return o.advance(ctx, j, func(now *registry.Job) {
+		for _, a := range accounts {
+			if !slices.Contains(now.Removed, a.ID) {
+				now.Removed = append(now.Removed, a.ID)
+			}
+		}
+	})
+}
+
+// eraseFromIncident removes the provider's message from an incident if the provider has said it about an account.
+func (o *Offboarding) eraseFromIncident(ctx context.Context, a model.Account) error {
+	in, ok := o.Registry.Integration(a.Integration)
+	if !ok || in.Incident.Message == "" {
+		return nil
+	}
+	message := in.Incident.Message
+	words := strings.TrimSuffix(message, "…") // The history has a long message in full.
+	lines, err := o.historySince(ctx, a.Ref, in.Incident.From())
+	if err != nil || !slices.ContainsFunc(lines, func(l model.NumberedLine) bool { return strings.Contains(l.Detail, words) }) {
+		return err
+	}
+	_, err = o.Registry.ChangeIncident(ctx, in.ID, func(now *registry.Integration) registry.Incident {
+		incident := now.Incident
+		if incident.Message == message {
+			incident.Message = ""
+		}
+		return incident
+	})
+	return err
+}
+
+// finish deletes all that is left but the copies. For a whole tenant it destroys the sealing keys.
 func (o *Offboarding) finish(ctx context.Context, j registry.Job, w *work) error {
 	if err := o.deleteAccess(ctx, j); err != nil {
 		return err
@@ -51,9 +99,9 @@ func (o *Offboarding) finish(ctx context.Context, j registry.Job, w *work) error
 	if err := o.Registry.DeleteToolNames(ctx, j.Tenant, j.User); err != nil {
 		return err
 	}
-	done := func(now *registry.Job) { now.Stage, now.DoneAt = registry.StageDone, time.Now().UTC() }
+	emptied := func(now *registry.Job) { now.Emptied = true }
 	if j.User != "" {
-		return o.advance(ctx, j, done)
+		return o.advance(ctx, j, emptied)
 	}
 	if err := o.Registry.DeleteOwnIntegrations(ctx, j.Tenant); err != nil {
 		return err
@@ -69,7 +117,7 @@ func (o *Offboarding) finish(ctx context.Context, j registry.Job, w *work) error
 	if err := o.Keys.Destroy(ctx, j.Tenant); err != nil {
 		return err
 	}
-	return o.advance(ctx, j, done)
+	return o.advance(ctx, j, emptied)
 }
 
 // exists reports whether there is anything of a tenant.

@@ -21,15 +21,14 @@ func (o *Offboarding) earlier(ctx context.Context, r Revocation) ([]registry.Job
 	if err != nil {
 		return nil, err
 	}
-	all = slices.DeleteFunc(all, func(j registry.Job) bool { return j.Deletes() })
-	if r.After == "" {
-		return all, nil
+	if r.After != "" {
+		at := slices.IndexFunc(all, func(j registry.Job) bool { return j.ID == r.After })
+		if at < 0 {
+			return nil, fmt.Errorf("%w: there is no revocation with the id in \"after\"", model.ErrInvalid)
+		}
+		all = all[at+1:]
 	}
-	at := slices.IndexFunc(all, func(j registry.Job) bool { return j.ID == r.After })
-	if at < 0 {
-		return nil, fmt.Errorf("%w: there is no revocation with the id in \"after\"", model.ErrInvalid)
-	}
-	return all[at+1:], nil
+	return slices.DeleteFunc(registry.WithoutFormerTenants(all), func(j registry.Job) bool { return j.Deletes() }), nil
 }
 
 // revokeGuarded starts j unless that would end a grant that was given since an earlier revocation.

@@ -39,6 +39,9 @@ type work struct {
 
 // Run works on the jobs while this node leads the meta group, until ctx ends.
 func (o *Offboarding) Run(ctx context.Context) {
+	var erasing sync.WaitGroup
+	defer erasing.Wait()
+	erasing.Go(func() { o.runErasures(ctx) })
 	jobs := make(map[string]*work)
 	timer := time.NewTimer(0)
 	defer timer.Stop()
@@ -71,7 +74,7 @@ func (o *Offboarding) round(ctx context.Context, known map[string]*work) (next t
 	defer maps.DeleteFunc(known, func(name string, _ *work) bool { return !running[name] })
 	for _, j := range all {
 		name := j.ID + "/" + j.Tenant + "/" + j.User
-		if j.Stage == registry.StageDone {
+		if j.Stage == registry.StageDone || j.Emptied {
 			continue
 		}
 		running[name] = true
@@ -124,13 +127,13 @@ func (o *Offboarding) page(ctx context.Context, j registry.Job, after model.Ref)
 	return o.Accounts().Accounts(ctx, model.Query{Tenant: j.Tenant, Integration: j.Integration, Match: model.Match{User: j.User}, After: after, Limit: pageSize})
 }
 
-// each calls fn for some accounts, a few at the same time. An error does not stop the others, and
+// each calls fn for some accounts or jobs, a few at the same time. An error does not stop the others, and
 // one of them is returned: the shard of an account may have no owner at the moment.
-func each(accounts []model.Account, fn func(a model.Account) error) error {
+func each[T any](items []T, fn func(T) error) error {
 	var all errgroup.Group
 	all.SetLimit(atOnce)
-	for _, a := range accounts {
-		all.Go(func() error { return fn(a) })
+	for _, item := range items {
+		all.Go(func() error { return fn(item) })
 	}
 	return all.Wait()
 }

@@ -132,8 +132,15 @@ func (req *request) auditFilter(q url.Values) (func(*audit.Entry) bool, error) {
 	if action := q.Get("action"); action != "" && !slices.Contains(wire.AuditActions(), action) {
 		return nil, invalid("Query parameter action must be one of: %s.", strings.Join(wire.AuditActions(), ", "))
 	}
+	since, err := req.tenantSince()
+	if err != nil {
+		return nil, err
+	}
 	is := func(name, value string) bool { return q.Get(name) == "" || q.Get(name) == value }
 	return func(e *audit.Entry) bool {
+		if e.At.Before(since) {
+			return false
+		}
 		return req.seesEntry(e) && (e.Lost > 0 || is("tenant", e.Tenant) && is("user", e.User) && is("account", e.Account) &&
 			(is("key", e.Key) || is("key", storedKeyOf(e.Key))) && is("action", wire.AuditAction(e.Request)))
 	}, nil

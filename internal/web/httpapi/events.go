@@ -12,6 +12,7 @@ import (
 	"github.com/grantd/grantd/internal/events/feed"
 	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/erasure"
 	"github.com/grantd/grantd/internal/time/duration"
 	"github.com/grantd/grantd/wire"
 )
@@ -46,6 +47,10 @@ func (a *api) events(req *request) error {
 	if err != nil {
 		return err
 	}
+	isFormer, err := req.formerEvents()
+	if err != nil {
+		return err
+	}
 	key := req.key
 	// The deadlines of the connection are for requests that end soon.
 	c := http.NewResponseController(req)
@@ -56,7 +61,7 @@ func (a *api) events(req *request) error {
 	}
 	s, err := a.Events.Open(req.r.Context(), feed.Options{
 		Reader: key.Root().ID, Tenant: tenant, After: startOf(values, req.r.Header),
-		Match: func(e *model.Event) bool { return key.SeesEvent(e) && match(e) },
+		Match: func(e *model.Event) bool { return key.SeesEvent(e) && !isFormer(e) && match(e) },
 	})
 	if err != nil {
 		return err
@@ -66,6 +71,31 @@ func (a *api) events(req *request) error {
 		return req.eventList(s, limit, wait)
 	}
 	return req.eventStream(c, s)
+}
+
+// formerEvents returns a function that recognises the events of a deleted tenant or user whose id the caller's key
+// has now. Until those are redacted, only their time tells them from the caller's own.
+func (req *request) formerEvents() (func(*model.Event) bool, error) {
+	if req.key.EveryTenant() {
+		return func(*model.Event) bool { return false }, nil
+	}
+	var subjects []erasure.Subject
+	for _, user := range slices.Compact([]string{"", req.key.User}) {
+		j, err := req.a.Registry.UserDeletion(req.key.Tenant, user)
+		if errors.Is(err, model.ErrNotFound) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		s := j.Subject()
+		if !j.Erasure.At.IsZero() {
+			s.DoneAt = s.AskedAt // Only a replica that lags needs the time, and this one leaves more room for clocks.
+		}
+		subjects = append(subjects, s)
+	}
+	former := erasure.NewSet(subjects...)
+	return func(e *model.Event) bool { return erasure.OfErasedTenant(e) || former.Covers(e.Ref, e.User, e.At) }, nil
 }
 
 // prefersJSON reports whether the caller accepts JSON and not the event stream.

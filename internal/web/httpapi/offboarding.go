@@ -202,7 +202,7 @@ func (req *request) deletion(j registry.Job) error {
 func deletionOf(j registry.Job) wire.TenantDeletion {
 	return wire.TenantDeletion{
 		Tenant: j.Tenant, User: j.User, Stage: string(j.Stage), Accounts: j.Accounts, Grants: registry.GrantCounts(j.Grants),
-		AskedAt: wire.At(j.AskedAt), AskedBy: j.AskedBy, DoneAt: wire.At(j.DoneAt),
+		AskedAt: wire.At(j.AskedAt), AskedBy: j.AskedBy, DoneAt: wire.At(j.DoneAt), Remains: j.Remains(),
 	}
 }
 
@@ -238,4 +238,13 @@ func (req *request) deletionInPath() (tenant, user string, err error) {
 		err = &problem{kind: kindForbidden, detail: "This concerns all accounts of a user, and this API key is limited to some integrations or accounts. Use a key with the permission admin that is not."}
 	}
 	return tenant, user, err
+}
+
+// tenantSince returns the time before which records belong to a deleted tenant whose id the caller's key has now.
+// It is zero if there was none, and for keys of all tenants.
+func (req *request) tenantSince() (time.Time, error) {
+	if req.key.EveryTenant() {
+		return time.Time{}, nil
+	}
+	return req.a.Registry.DeletedAt(req.key.Tenant)
 }

@@ -90,7 +90,7 @@ func (req *request) openSession(presented string) error {
 	k.Session, k.Tenant, k.Integrations, k.Accounts, k.Permissions = s.ID, s.Tenant, s.Integrations, s.Accounts, sessionPermissions
 	if g := s.Guarded; g != nil {
 		k.Tenant, k.User, k.ConfirmURL, k.CreatedAt, req.labels = g.Tenant, g.User, g.ConfirmURL, g.CreatedAt, g.Labels
-		if k.User != "" && !req.a.Registry.Admits(&k) {
+		if !req.a.Registry.Admits(&k) {
 			return sessionEnded()
 		}
 	}

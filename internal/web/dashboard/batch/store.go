@@ -179,9 +179,13 @@ func (r *Runner) writePart(ctx context.Context, at ref, n int, rev uint64, items
 			stored[i].EncryptedLink = aead.Seal(nil, nil, []byte(item.Link.Reveal()), []byte(item.Account))
 		}
 	}
-	value, err := json.Marshal(stored)
+	return r.put(ctx, at.partKey(n), rev, stored)
+}
+
+func (r *Runner) put(ctx context.Context, key string, rev uint64, record any) error {
+	value, err := json.Marshal(record)
 	if err == nil {
-		_, err = r.kv.Put(ctx, at.partKey(n), rev, value)
+		_, err = r.kv.Put(ctx, key, rev, value)
 	}
 	return err
 }

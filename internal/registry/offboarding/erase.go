@@ -1,0 +1,137 @@
+package offboarding
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/erasure"
+	"github.com/grantd/grantd/internal/registry"
+	"github.com/grantd/grantd/internal/time/retry"
+)
+
+// Copies are the places outside an account's record that hold its data, in the whole cluster.
+type Copies interface {
+	// Erasable reports whether every node has a version that erases copies.
+	Erasable() bool
+	// Revoking returns the indexes of the users for whom a grant still waits for its revocation.
+	Revoking(ctx context.Context, subjects []erasure.Subject) ([]int, error)
+	// Erase erases the copies, and has the nodes purge their files. The result is zero if a node's version has kept
+	// it from a part of that. It can be repeated.
+	Erase(ctx context.Context, subjects []erasure.Subject) (registry.Erasure, error)
+}
+
+const (
+	// erasedAtOnce bounds the deletions that share one pass over all copies.
+	erasedAtOnce = 500
+	// eraseLimit bounds such a pass. The next one keeps what it has done.
+	eraseLimit = 10 * time.Minute
+	// upgradePause is between two looks at whether the last node has been upgraded.
+	upgradePause = 5 * time.Second
+)
+
+// runErasures ends the deletions whose accounts are gone, until ctx ends. It has its own goroutine, so that a
+// revocation never waits for it.
+func (o *Offboarding) runErasures(ctx context.Context) {
+	caughtUp := false // whether no deletion that is done lacks its erasure
+	for pause := idlePause; ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-o.wakeErasures:
+			pause = 0
+		case <-time.After(pause):
+		}
+		if !o.Leads() {
+			caughtUp, pause = false, idlePause
+			continue
+		}
+		began := time.Now()
+		jobs, err := o.toErase(&caughtUp)
+		if err == nil && len(jobs) == 0 {
+			pause = idlePause
+			if !caughtUp {
+				pause = upgradePause
+			}
+			continue
+		}
+		if err == nil {
+			err = o.erase(ctx, jobs, &caughtUp)
+		}
+		if err != nil && ctx.Err() == nil {
+			o.Logger.Warn("copies of deleted tenants' or users' data could not be erased; it is tried again", "err", err)
+		}
+		retry.Sleep(ctx, min(passShare*time.Since(began), mostPause)) // Deletions gather meanwhile.
+		pause = min(max(pause*3/2, leastPause), mostPause)
+	}
+}
+
+// toErase returns the deletions whose copies are to be erased, those that are done first.
+func (o *Offboarding) toErase(caughtUp *bool) (jobs []registry.Job, err error) {
+	if !o.Copies.Erasable() {
+		*caughtUp = false
+	} else if !*caughtUp {
+		if jobs, err = o.Registry.UnerasedDeletions(erasedAtOnce / 2); err != nil {
+			return nil, err
+		}
+		*caughtUp = len(jobs) == 0
+	}
+	all, err := o.Registry.Jobs()
+	for _, j := range all {
+		if j.Emptied && j.Stage == registry.StageRemoving && len(jobs) < erasedAtOnce {
+			jobs = append(jobs, j)
+		}
+	}
+	return jobs, err
+}
+
+// erase erases the copies of some deletions, and notes that they are done.
+func (o *Offboarding) erase(ctx context.Context, jobs []registry.Job, caughtUp *bool) error {
+	ctx, cancel := context.WithTimeout(ctx, eraseLimit)
+	defer cancel()
+	jobs, err := o.withoutRevoking(ctx, jobs)
+	if err != nil || len(jobs) == 0 {
+		return err
+	}
+	erased, err := o.Copies.Erase(ctx, subjectsOf(jobs))
+	if err != nil {
+		return err
+	}
+	complete := !erased.At.IsZero()
+	*caughtUp = *caughtUp && complete
+	return each(jobs, func(j registry.Job) error {
+		err := o.advance(ctx, j, func(now *registry.Job) {
+			if now.Stage != registry.StageDone {
+				now.Stage, now.DoneAt = registry.StageDone, time.Now().UTC()
+			}
+			if complete {
+				now.Erasure, now.Removed = erased, nil
+			}
+		})
+		if gone(err) { // A user's record goes with the tenant.
+			return nil
+		}
+		return err
+	})
+}
+
+// withoutRevoking leaves out the users who have a grant that is still being revoked, because the revocation holds
+// their facts. Such a grant comes from a link that was not confirmed, and has no account.
+func (o *Offboarding) withoutRevoking(ctx context.Context, jobs []registry.Job) (ready []registry.Job, err error) {
+	revoking, err := o.Copies.Revoking(ctx, subjectsOf(jobs))
+	for i, j := range jobs {
+		if !slices.Contains(revoking, i) || time.Since(j.AskedAt) >= 2*model.RevocationRetryPeriod {
+			ready = append(ready, j)
+		}
+	}
+	return ready, err
+}
+
+func subjectsOf(jobs []registry.Job) []erasure.Subject {
+	subjects := make([]erasure.Subject, len(jobs))
+	for i := range jobs {
+		subjects[i] = jobs[i].Subject()
+	}
+	return subjects
+}
