@@ -124,7 +124,7 @@ func transportFailure(f *requestTracker, u *url.URL, err error) *model.Failure {
 	code := transportErrorCode(f, err)
 	diagnosis, _ := outgoing.Diagnose(err, outgoing.TrustIntegration)
 	why := cmp.Or(diagnosis.Text, transportErrorText(code))
-	if f.sent() && diagnosis.Hop != outgoing.HopCertificate { // A server reads no request after a failed handshake.
+	if f.sent() && !diagnosis.ClientRefused {
 		return &model.Failure{Class: model.Ambiguous, Code: code, Detail: "the request to " + u.Host + " was sent and not answered: " + why, Sent: true}
 	}
 	return &model.Failure{Class: model.Transient, Code: code, Detail: "the request to " + u.Host + " was not sent: " + why}

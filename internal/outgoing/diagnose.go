@@ -30,6 +30,9 @@ type Diagnosis struct {
 	// Text names the cause and what mends it. Tenants may read it, so it has no addresses and
 	// nothing that a server or proxy has sent.
 	Text string
+	// ClientRefused is set if the server has ended the handshake because of the client's certificate.
+	// It has then read no request, even if the client has written one.
+	ClientRefused bool
 }
 
 // Diagnose explains an error of a round tripper. ok is false if the error does not show a hop, as
@@ -52,7 +55,7 @@ func Diagnose(err error, trust string) (d Diagnosis, ok bool) {
 	case record.Conn != nil: // It is set only if the server's first bytes were not TLS.
 		d = Diagnosis{Hop: HopCertificate, Text: "the server does not speak TLS; check the scheme and port of its address"}
 	case op != nil && refusesClientCertificate(op):
-		d = Diagnosis{Hop: HopCertificate, Text: "the server demands a client certificate, and got none that it accepts" + clientCertificateAdvice(trust)}
+		d = Diagnosis{Hop: HopCertificate, ClientRefused: true, Text: "the server demands a client certificate, and got none that it accepts" + clientCertificateAdvice(trust)}
 	case errors.Is(err, errAfterCertificateRequest):
 		d = Diagnosis{Hop: HopServer, Text: errAfterCertificateRequest.Error() + clientCertificateAdvice(trust)}
 	case op == nil || op.Op != "dial":

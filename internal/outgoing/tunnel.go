@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"time"
 
 	"golang.org/x/net/proxy"
 )
@@ -37,9 +38,13 @@ func forwardingProxy(req *http.Request) (*url.URL, error) {
 	return &url.URL{Scheme: "http", User: r.via.User, Host: r.via.Host}, nil // The dialer adds TLS.
 }
 
+// tunnelTimeout is below the ten seconds that discovery and similar calls have. If their own deadline
+// came first, the failure would not name a proxy that hangs.
+const tunnelTimeout = 8 * time.Second
+
 // dialRoute returns a tunnel to address, or a connection to the proxy if the request is forwarded.
 func (d *dialer) dialRoute(ctx context.Context, r route, address string) (net.Conn, error) {
-	ctx, cancel := context.WithTimeout(ctx, d.timeout)
+	ctx, cancel := context.WithTimeout(ctx, min(d.timeout, tunnelTimeout))
 	defer cancel()
 	if r.forwarded {
 		return d.dialProxy(ctx, r.via)

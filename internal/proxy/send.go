@@ -108,7 +108,7 @@ func withHop(err error, connected bool) error {
 	if !ok {
 		return err
 	}
-	return &ConnectError{Diagnosis: diagnosis, MaybeSent: connected && diagnosis.Hop != outgoing.HopCertificate, Err: err}
+	return &ConnectError{Diagnosis: diagnosis, MaybeSent: connected && !diagnosis.ClientRefused, Err: err}
 }
 
 // unreachable describes why an API gave no answer. It names no address: paths and queries

@@ -1,6 +1,7 @@
 package proxy
 
 import (
+	"crypto/tls"
 	"crypto/x509"
 	"errors"
 	"net/http"
@@ -18,5 +19,12 @@ func TestAnUntrustedCertificateIsToldFromALostAnswer(t *testing.T) {
 	_, err := call{method: http.MethodPost, path: "user"}.to(t, p)
 	if failed, ok := errors.AsType[*ConnectError](err); !ok || failed.Hop != outgoing.HopCertificate || failed.MaybeSent {
 		t.Errorf("got %v", err)
+	}
+}
+
+func TestAFailedSecondHandshakeDoesNotProveThatNothingWasSent(t *testing.T) {
+	err := withHop(&tls.CertificateVerificationError{Err: x509.UnknownAuthorityError{}}, true)
+	if failed, ok := errors.AsType[*ConnectError](err); !ok || !failed.MaybeSent {
+		t.Errorf("got %#v", err)
 	}
 }
