@@ -59,6 +59,8 @@ func TestTraceEndsWhatAnOldValueHasLeft(t *testing.T) {
 	p.as(leaked, "keys put wanted"+limits+"1h", 0)
 	ours := p.as(present, "link --tenant demo --integration demo --account ours", 0)
 	p.as(leaked, "keys rotate worker --overlap 0s", 1, "previous value")
+	p.as(leaked, "keys put worker --ttl 2s", 1, "previous value")
+	p.as(leaked, "keys put worker --permissions proxy", 1, "previous value")
 	p.as(hidden, "keys delete worker", 1, "previous value")
 
 	const trace = "keys trace worker --previous"
@@ -73,6 +75,7 @@ func TestTraceEndsWhatAnOldValueHasLeft(t *testing.T) {
 		t.Errorf("the open links are %s", open)
 	}
 	p.run("links cancel "+ours, 0, "is cancelled")
+	p.run("keys trace admin --since 1h --end --yes", 0, "Ended keys/worker")
 }
 
 func TestRestoreEndsSecretsAgain(t *testing.T) {

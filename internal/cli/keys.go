@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"slices"
@@ -176,5 +177,10 @@ func keysDelete() command {
 		func(id string) string {
 			return "End the key " + id + "? Programs that use it are refused at once, its links end, and its value is withdrawn."
 		},
-		(*client.Client).DeleteKey)
+		func(api *client.Client, ctx context.Context, id string) error {
+			if id == adminKeyID {
+				return errors.New("the admin key cannot be deleted; replace it with grantd admin-key rotate")
+			}
+			return api.DeleteKey(ctx, id)
+		})
 }

@@ -12,10 +12,16 @@ import (
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/apply"
 	"github.com/grantd/grantd/internal/input/clean"
+	"github.com/grantd/grantd/internal/time/retry"
 	"github.com/grantd/grantd/wire"
 )
 
-const adminKeyID = "admin"
+const (
+	adminKeyID         = "admin"
+	previousAdminKeyID = "admin-previous"
+	// auditDelay is more than nodes gather entries before they write them to the audit log.
+	auditDelay = time.Second
+)
 
 type traceFlags struct {
 	filter           client.TraceFilter
@@ -72,8 +78,11 @@ func (o *traceFlags) run(ctx context.Context, in *input, api *client.Client) (er
 	if o.filter.Since, err = pastTime("--since", o.since, time.Now()); err != nil {
 		return err
 	}
+	retry.Sleep(ctx, auditDelay)
 	trace, err := api.TraceKey(ctx, id, o.filter)
-	if err != nil {
+	if client.CodeOf(err) == wire.CodeNotFound {
+		return fmt.Errorf("the node may be of a version that cannot trace keys: %w", err)
+	} else if err != nil {
 		return err
 	}
 	if err := o.print(in, trace); err != nil {
@@ -118,6 +127,12 @@ func (o *traceFlags) print(in *input, trace wire.KeyTrace) error {
 func (o *traceFlags) sayWhetherItWorks(ctx context.Context, in *input, api *client.Client, trace wire.KeyTrace) error {
 	id, _, _ := strings.Cut(in.arg(), ".") // A minted key is traced as its parent.
 	if strings.HasPrefix(id, wire.PersonPrefix) {
+		return nil
+	}
+	if id == adminKeyID {
+		if k, err := api.Key(ctx, previousAdminKeyID); err == nil && k.ExpiresAt.After(time.Now()) {
+			in.warn([]string{"The previous admin key works until " + when(k.ExpiresAt) + ". End it with: grantd keys delete " + k.ID})
+		}
 		return nil
 	}
 	k, err := api.Key(ctx, id)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/actors"
+	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/cluster/route"
 	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/model"
@@ -52,6 +53,9 @@ func (core *Core) checkMintingKnown() error {
 func (core *Core) checkSetupKnown() error {
 	return core.Member.Gate().Record("managed/any", nil, []byte(`{}`))
 }
+
+// hasOlderNode reports whether some node may not keep promise I12.
+func (core *Core) hasOlderNode() bool { return !core.Member.Gate().AllHave(feature.SeventhRelease) }
 
 // services answer other nodes and services about accounts and deliveries.
 func (core *Core) services() rpc.Services {

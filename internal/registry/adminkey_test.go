@@ -117,7 +117,7 @@ func TestRotatedAdminKeyWorksUntilTheOverlapEnds(t *testing.T) {
 		text := model.NewSecret
 		rotate := func(to string, overlap time.Duration, wantUntil time.Time) {
 			t.Helper()
-			until, err := r.RotateAdmin(t.Context(), text(to), overlap)
+			until, err := r.RotateAdmin(t.Context(), text(to), overlap, nil)
 			if err != nil || !until.Equal(wantUntil) {
 				t.Errorf("the key before works until %v, %v; want %v", until, err, wantUntil)
 			}
@@ -143,7 +143,7 @@ func TestRotatedAdminKeyWorksUntilTheOverlapEnds(t *testing.T) {
 		rotate(third, 0, time.Time{})
 		opens(t, r, third, first, second)
 		opens(t, open(t, kv, nil), third, first, second) // after a restart
-		if _, err := r.RotateAdmin(t.Context(), text(first), 0); !errors.Is(err, model.ErrInvalid) {
+		if _, err := r.RotateAdmin(t.Context(), text(first), 0, nil); !errors.Is(err, model.ErrInvalid) {
 			t.Errorf("a key that was retired becomes the admin key: %v", err)
 		}
 		back := registry.AdminKey{Text: text(first), Replaces: text(third)}
@@ -164,7 +164,7 @@ func TestOneOfTwoRotationsWins(t *testing.T) {
 	var errs [2]error
 	var both sync.WaitGroup
 	for i, key := range keys {
-		both.Go(func() { _, errs[i] = r.RotateAdmin(t.Context(), model.NewSecret(key), time.Hour) })
+		both.Go(func() { _, errs[i] = r.RotateAdmin(t.Context(), model.NewSecret(key), time.Hour, nil) })
 	}
 	both.Wait()
 	won := 0
@@ -191,7 +191,7 @@ func TestOvertakenRotationReportsWhetherItCounted(t *testing.T) {
 		r = open(t, &registrytest.KV{Before: func(key string) (err error) {
 			if key == overtakeAt {
 				overtakeAt = ""
-				_, err = r.RotateAdmin(t.Context(), model.NewSecret(fast), time.Hour)
+				_, err = r.RotateAdmin(t.Context(), model.NewSecret(fast), time.Hour, nil)
 			}
 			return err
 		}}, nil)
@@ -199,7 +199,7 @@ func TestOvertakenRotationReportsWhetherItCounted(t *testing.T) {
 			t.Fatal(err)
 		}
 		overtakeAt = write
-		until, err := r.RotateAdmin(t.Context(), model.NewSecret(slow), time.Hour)
+		until, err := r.RotateAdmin(t.Context(), model.NewSecret(slow), time.Hour, nil)
 		_, slowOpens := r.Authenticate(slow)
 		_, firstOpens := r.Authenticate(first)
 		if (err == nil) != counted || slowOpens != counted || firstOpens == counted || counted && !until.IsZero() {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/access"
 )
 
 // PreviousAdminKeyID is the id of the admin key that [Registry.RotateAdmin] replaced, as long
@@ -21,7 +22,7 @@ var errAnotherAdminKey = errors.New("another admin key was set meanwhile")
 //
 // Calling it again with the same text changes nothing. Errors: model.ErrConflict if
 // another admin key was set before this one counted, model.ErrInvalid, and those of the KV.
-func (r *Registry) RotateAdmin(ctx context.Context, text model.Secret, overlap time.Duration) (until time.Time, err error) {
+func (r *Registry) RotateAdmin(ctx context.Context, text model.Secret, overlap time.Duration, by access.Origin) (until time.Time, err error) {
 	if err := checkAdminText(text); err != nil {
 		return until, err
 	}
@@ -41,6 +42,7 @@ func (r *Registry) RotateAdmin(ctx context.Context, text model.Secret, overlap t
 			return err
 		}
 		present, made := presentAdmin(h, stored), newKey(stored.Key, text)
+		made.Origin = by
 		if first == nil {
 			first = present
 		}

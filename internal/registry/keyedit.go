@@ -109,6 +109,11 @@ func (r *Registry) changedKey(id string, old *keyEntry, c KeyChange) (*keyEntry,
 	if err := cmp.Or(checkKey(spec), checkOverlap(c.Overlap), r.CheckOpenUser(spec.Tenant, spec.User)); err != nil {
 		return nil, err
 	}
+	if old != nil && (!spec.Keeps(was) || spec.OutlivedBy(was)) { // That could lock the present value out.
+		if err := r.CheckMayReplace(c.Origin, id); err != nil {
+			return nil, err
+		}
+	}
 	next := newKey(spec, c.Text)
 	next.ID, next.declared, next.Origin = id, true, c.Origin
 	reinstated := false
@@ -118,7 +123,7 @@ func (r *Registry) changedKey(id string, old *keyEntry, c KeyChange) (*keyEntry,
 	case c.Text.IsZero():
 		next.hash = old.hash
 	case old == nil || next.hash != old.hash:
-		if err := cmp.Or(r.CheckMayReplace(c.Origin, id), r.checkKeyText(id, c.Text)); err != nil {
+		if err := cmp.Or(r.CheckMayReplace(c.Origin, id), r.checkKeyText(id, c)); err != nil {
 			return nil, err
 		}
 		err := r.checkValueNotWithdrawn(old, next)
@@ -140,12 +145,17 @@ func (r *Registry) changedKey(id string, old *keyEntry, c KeyChange) (*keyEntry,
 }
 
 // checkKeyText refuses a value that is weak, or that belongs to another key.
-func (r *Registry) checkKeyText(id string, text model.Secret) error {
+func (r *Registry) checkKeyText(id string, c KeyChange) error {
+	text := c.Text
 	if why := weakness(text.Reveal()); why != "" {
 		return invalid("key %s; use a random value, such as the output of openssl rand -hex 32", why)
 	}
 	other, _ := r.authenticateStored(text.Reveal()) // It also returns a key that has expired.
-	if other != nil && other.ID != id {
+	switch {
+	case other == nil || other.ID == id:
+	case other.ByPrevious && !time.Now().Before(other.PreviousUntil) && !c.Reinstate:
+		return withdrawnAt(other.PreviousUntil)
+	default:
 		return invalid("key is or was the value of another API key; give each one its own")
 	}
 	return nil

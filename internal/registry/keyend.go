@@ -81,9 +81,9 @@ func (r *Registry) checkValueNotWithdrawn(old, next *keyEntry) error {
 	return err
 }
 
-// CheckMayReplace returns [ErrReplacedValue] if a caller must neither delete the key with an id nor give it
+// CheckMayReplace returns [ErrReplacedValue] if a caller must not delete the key with an id, limit it or give it
 // another value. That holds for the key's previous value, and for the keys that this value has made since the
-// rotation. During the overlap they cannot replace the admin key either, with which they could do both.
+// rotation. During the overlap they cannot replace the admin key either, with which they could do all that.
 func (r *Registry) CheckMayReplace(caller access.Origin, id string) error {
 	for _, m := range caller {
 		k, ok := r.keyOf(m)
@@ -121,6 +121,20 @@ func (r *Registry) HasEnded(m access.Maker) bool {
 	}
 	k, ok := r.keyOf(m)
 	return !ok || m.Version <= k.EndedVersions
+}
+
+// ValueHasEnded is [Registry.HasEnded], except that an overlap that has run out counts too.
+func (r *Registry) ValueHasEnded(k *access.Key) bool {
+	m := k.Makes().Maker()
+	stored, ok := r.keyOf(m)
+	if !ok || r.HasEnded(m) {
+		return r.HasEnded(m)
+	}
+	now := time.Now()
+	if stored.ID == PreviousAdminKeyID {
+		return stored.Expired(now)
+	}
+	return m.Version <= stored.Rotations && !now.Before(stored.PreviousUntil)
 }
 
 const (

@@ -22,6 +22,7 @@ type Trace struct {
 	Keys     []Traced[*access.Key]
 	Webhooks []Traced[*Webhook]
 
+	r       *Registry
 	suspect Suspect
 	present *access.Key // the suspect's key; nil: there is none
 	// through has, for each key that comes from the suspect, the time from which it does. The key may be deleted.
@@ -37,23 +38,34 @@ type Traced[T any] struct {
 // Trace finds the keys and webhooks that come from a suspect. Each key follows the one that has made it. The
 // suspect's own key is not among them.
 func (r *Registry) Trace(s Suspect) *Trace {
-	t := &Trace{suspect: s, through: make(map[string]time.Time)}
+	t := &Trace{r: r, suspect: s, through: make(map[string]time.Time)}
 	t.present, _ = r.Key(s.Key)
+	t.Update()
+	return t
+}
+
+// Update finds Keys and Webhooks again, of which there can be more after [Trace.AddKey].
+func (t *Trace) Update() {
+	t.Keys, t.Webhooks = nil, nil
 	found := make(map[string]bool)
-	for _, k := range r.workingValues() {
+	for _, k := range t.r.workingValues() {
 		if !t.isOwnKey(k.ID) && !found[k.ID] && t.Follow(k.Origin) {
 			found[k.ID] = true
 			t.AddKey(k.ID, k.Origin.Maker().At)
 			t.Keys = append(t.Keys, Traced[*access.Key]{k, k.Origin})
 		}
 	}
-	for _, w := range r.Webhooks() {
-		origins := []access.Origin{w.urlOrigin, w.secretOrigin}
+	for _, w := range t.r.Webhooks() {
+		origins := []access.Origin{w.urlOrigin}
+		for _, s := range w.secrets {
+			if s.Until.IsZero() || s.Until.After(time.Now()) {
+				origins = append(origins, s.Origin)
+			}
+		}
 		if i := slices.IndexFunc(origins, t.Follow); i >= 0 {
 			t.Webhooks = append(t.Webhooks, Traced[*Webhook]{w, origins[i]})
 		}
 	}
-	return t
 }
 
 // workingValues returns a key for each present value, and for each previous one during its overlap, the oldest first.
@@ -73,6 +85,9 @@ func (r *Registry) workingValues() (all []*access.Key) {
 
 // Follow reports whether an origin leads to the suspect, and notes the keys on the way.
 func (t *Trace) Follow(o access.Origin) bool {
+	if slices.ContainsFunc(o, t.isTrusted) { // The operator may have used the previous value to rotate the key.
+		return false
+	}
 	first := slices.IndexFunc(o, t.isSuspect)
 	// Releases before 1.1.0 have stored only the key that made a key, so the origin continues at that key.
 	if first < 0 && len(o) > 0 && o[0].Version == 0 && t.Includes(o[0]) {
@@ -113,10 +128,14 @@ func (t *Trace) isOwnKey(id string) bool {
 }
 
 func (t *Trace) isSuspect(m access.Maker) bool {
-	if !t.isOwnKey(m.Key) || m.At.Before(t.suspect.Since) {
+	return t.isOwnKey(m.Key) && !m.At.Before(t.suspect.Since) && !t.isTrusted(m)
+}
+
+// isTrusted reports whether [Suspect.OnlyPrevious] leaves a maker out.
+func (t *Trace) isTrusted(m access.Maker) bool {
+	k := t.present
+	if !t.suspect.OnlyPrevious || k == nil {
 		return false
 	}
-	k := t.present
-	byPresentValue := k != nil && m.Key == k.ID && max(m.Version, 1) == k.Version() && !m.At.Before(k.CreatedAt)
-	return !t.suspect.OnlyPrevious || !byPresentValue
+	return m.Key == k.ID && max(m.Version, 1) == k.Version() && !m.At.Before(k.CreatedAt)
 }

@@ -33,8 +33,8 @@ type Webhook struct {
 	secrets     []webhookSecret
 	rev         uint64
 	endpoint    *delivery.Endpoint
-	// urlOrigin and secretOrigin say who has chosen the URL, and who has chosen or got the present secret.
-	urlOrigin, secretOrigin access.Origin
+	// urlOrigin says who has chosen the URL.
+	urlOrigin access.Origin
 	// rest is the stored value as it was read. It keeps the fields of newer versions.
 	rest map[string]json.RawMessage
 }
@@ -86,6 +86,8 @@ type webhookSecret struct {
 	Version uint64       `json:"version"` // of the webhook when the secret was sealed
 	// Until is when it stops signing; zero: it is the present secret.
 	Until time.Time `json:"until,omitzero"`
+	// Origin says who has chosen the secret, or got it from grantd.
+	Origin access.Origin `json:"origin,omitempty"`
 }
 
 // storedWebhook is a Webhook in the store. Its key has the tenant and the id.
@@ -102,7 +104,6 @@ type storedWebhook struct {
 	CreatedAt    time.Time       `json:"created_at"`
 	UpdatedAt    time.Time       `json:"updated_at"`
 	URLOrigin    access.Origin   `json:"url_origin,omitempty"`
-	SecretOrigin access.Origin   `json:"secret_origin,omitempty"`
 }
 
 // webhookFields are the names of the stored fields that this version knows.
@@ -112,7 +113,7 @@ func (w *Webhook) encode() ([]byte, error) {
 	known, err := json.Marshal(storedWebhook{
 		Incarnation: w.incarnation, URL: w.URL, Events: w.Events, Integrations: w.Integrations, Disabled: !w.Enabled, Reason: w.Reason,
 		Secrets: w.secrets, Version: w.Version, Since: w.Since, CreatedAt: w.CreatedAt, UpdatedAt: w.UpdatedAt,
-		URLOrigin: w.urlOrigin, SecretOrigin: w.secretOrigin,
+		URLOrigin: w.urlOrigin,
 	})
 	if err != nil {
 		return nil, err
@@ -132,7 +133,7 @@ func decodeWebhook(name string, value []byte, rev uint64) (*Webhook, error) {
 	w := &Webhook{
 		rest: rest, Version: s.Version, Reason: s.Reason, Since: s.Since, CreatedAt: s.CreatedAt, UpdatedAt: s.UpdatedAt,
 		WebhookSpec: WebhookSpec{URL: s.URL, Events: s.Events, Integrations: s.Integrations, Enabled: !s.Disabled},
-		incarnation: s.Incarnation, secrets: s.Secrets, rev: rev, urlOrigin: s.URLOrigin, secretOrigin: s.SecretOrigin,
+		incarnation: s.Incarnation, secrets: s.Secrets, rev: rev, urlOrigin: s.URLOrigin,
 	}
 	w.Tenant, w.ID = delivery.SplitEndpointID(name)
 	w.endpoint = &delivery.Endpoint{

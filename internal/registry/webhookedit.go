@@ -11,6 +11,7 @@ import (
 
 	"github.com/grantd/grantd/internal/events/delivery"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/access"
 )
 
 // Bounds of a webhook and its secrets.
@@ -61,7 +62,7 @@ func (r *Registry) PutWebhook(ctx context.Context, id string, spec WebhookSpec, 
 		if secret.IsZero() || overlap > 0 && r.SignsWith(ctx, w, secret) {
 			return w, nil
 		}
-		return w, r.newSecret(ctx, w, secret, now.Add(overlap))
+		return w, r.newSecret(ctx, w, secret, now.Add(overlap), change.Origin)
 	})
 	return w, created, err
 }
@@ -98,7 +99,7 @@ func (r *Registry) RotateWebhook(ctx context.Context, tenant, id string, secret 
 		if len(old.Overlaps(now)) >= maxOldSecrets && overlap > 0 {
 			return nil, invalid("%d older secrets still sign; wait until one of them has ended, or rotate without an overlap", maxOldSecrets)
 		}
-		return &w, r.newSecret(ctx, &w, secret, now.Add(overlap))
+		return &w, r.newSecret(ctx, &w, secret, now.Add(overlap), change.Origin)
 	})
 }
 
@@ -116,12 +117,19 @@ func (r *Registry) SignsWith(ctx context.Context, w *Webhook, secret model.Secre
 
 // newSecret makes a secret the present one. until is when the old one stops signing. If that has
 // passed, all old ones stop now.
-func (r *Registry) newSecret(ctx context.Context, w *Webhook, secret model.Secret, until time.Time) error {
+func (r *Registry) newSecret(ctx context.Context, w *Webhook, secret model.Secret, until time.Time, origin access.Origin) error {
+	known, err := r.openSecrets(ctx, w, w.secrets)
+	if err != nil {
+		return err
+	}
+	if period, ok := known[hashOf(secret)]; ok { // Whoever knew the secret before a rollback still does.
+		origin = period.origin
+	}
 	sealed, err := r.sealer.Seal(ctx, w.secretLabel(w.Version), secret)
 	if err != nil {
 		return err
 	}
-	all := []webhookSecret{{Sealed: sealed, Version: w.Version}}
+	all := []webhookSecret{{Sealed: sealed, Version: w.Version, Origin: origin}}
 	now := time.Now()
 	for _, s := range w.secrets {
 		if s.Until.IsZero() {

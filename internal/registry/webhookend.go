@@ -8,6 +8,7 @@ import (
 
 	"github.com/grantd/grantd/internal/events/delivery"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/access"
 )
 
 // DeleteWebhook deletes a webhook and withdraws its secrets, or fails with model.ErrNotFound.
@@ -38,6 +39,7 @@ func (w *Webhook) withoutOldSecrets() []webhookSecret {
 type signingPeriod struct {
 	secret model.Secret
 	end    time.Time
+	origin access.Origin
 }
 
 // openSecrets opens secrets of a webhook. It leaves out those that do not open, so that they can be replaced.
@@ -47,7 +49,7 @@ func (r *Registry) openSecrets(ctx context.Context, w *Webhook, secrets []webhoo
 	for _, s := range slices.Backward(secrets) {
 		secret, err := r.sealer.Open(ctx, w.secretLabel(s.Version), s.Sealed)
 		if err == nil {
-			all[hashOf(secret)] = signingPeriod{secret, s.Until}
+			all[hashOf(secret)] = signingPeriod{secret, s.Until, s.Origin}
 		} else if !errors.Is(err, model.ErrSealed) {
 			return nil, err
 		}
@@ -119,16 +121,12 @@ func (r *Registry) editSigned(ctx context.Context, tenant, id string, given mode
 			if err != nil {
 				return nil, err
 			}
+			next.urlOrigin = c.Origin
 			if old == nil {
-				next.urlOrigin, next.secretOrigin = c.Origin, c.Origin
 				return next, nil
 			}
-			next.urlOrigin, next.secretOrigin = old.urlOrigin, old.secretOrigin
-			if next.URL != old.URL {
-				next.urlOrigin = c.Origin
-			}
-			if !given.IsZero() && !r.SignsWith(ctx, old, given) {
-				next.secretOrigin = c.Origin
+			if next.URL == old.URL {
+				next.urlOrigin = old.urlOrigin
 			}
 			return next, r.withdrawSecrets(ctx, old, next.secrets, c.Overlap == 0)
 		})

@@ -54,7 +54,7 @@ func (o operator) do(kind, step string) (err error) {
 	case "webhook prune":
 		err = o.r.PruneWebhook(ctx, "", words[1])
 	case "key admin":
-		_, err = o.r.RotateAdmin(ctx, secretNamed(letter), c.Overlap)
+		_, err = o.r.RotateAdmin(ctx, secretNamed(letter), c.Overlap, c.Origin)
 	case "key file":
 		err = o.r.PutAdmin(ctx, registry.AdminKey{Text: secretNamed(letter), Alone: true}, []string{wire.PermAdmin})
 	case "key " + id:
@@ -107,6 +107,7 @@ func TestWhichSecretsCanComeBack(t *testing.T) {
 		{both, "x=a, x=b 0s", "x=a", registry.ErrWithdrawn},
 		{both, "x=a, x=b, x=b 0s", "x=a", registry.ErrWithdrawn},
 		{both, "x=a, x=b, x=c 0s", "x=a", registry.ErrWithdrawn},
+		{both, "x=a, x=b, wait", "y=a", registry.ErrWithdrawn},
 		{both, "x=a, x=b, wait", "x=a", registry.ErrWithdrawn},
 		{both, "x=a, x=b, wait, x=c, wait", "x=a", registry.ErrWithdrawn},
 		{both, "x=a, x=b, delete x", "x=a", registry.ErrWithdrawn},
@@ -187,7 +188,7 @@ func TestTraceFollowsKeys(t *testing.T) {
 	operate(t, func(o operator) {
 		o.must("key", "x=a, other=o, victim=v, early=e by:a")
 		since := time.Now().Add(time.Millisecond)
-		o.must("key", "late=l by:e, x=b, new=n by:b, victim=w 0s by:a, k0=0 by:a, adopted=p by:a, adopted=q 0s by:o")
+		o.must("key", "late=l by:e, x=b by:a, new=n by:b, victim=w 0s by:a, k0=0 by:a, adopted=p by:a, adopted=q 0s by:o")
 		for i := range 40 {
 			o.must("key", fmt.Sprintf("k%d=%d by:%d, delete k%d", i+1, i+1, i, i))
 		}
@@ -200,6 +201,34 @@ func TestTraceFollowsKeys(t *testing.T) {
 		} {
 			if got := traced(o.r.Trace(suspect)); got != want {
 				t.Errorf("%+v has left %q, want %q", suspect, got, want)
+			}
+		}
+	})
+}
+
+func TestTraceFollowsSecretsThatWereSetOnOthersObjects(t *testing.T) {
+	operate(t, func(o operator) {
+		o.must("key", "file=f, x=a, other=o, admin=g 0s by:a, y=b by:g")
+		o.must("webhook", "back=s, back=t 0s by:a, back=u by:o, back=t by:o, over=v, over=w 0s by:a, over=z by:o")
+		for _, want := range []string{"admin y back over", "admin y back"} {
+			if got := traced(o.r.Trace(registry.Suspect{Key: "x"})); got != want {
+				t.Errorf("x has left %q, want %q", got, want)
+			}
+			o.must("key", "wait")
+		}
+	})
+}
+
+func TestValueEndsWithItsOverlap(t *testing.T) {
+	operate(t, func(o operator) {
+		o.must("key", "file=f, x=a")
+		callers := []*access.Key{o.caller("f"), o.caller("a")}
+		for _, steps := range []string{"admin=g, x=b", "wait"} {
+			o.must("key", steps)
+			for _, k := range callers {
+				if got := o.r.ValueHasEnded(k); got != (steps == "wait") {
+					t.Errorf("after %s, the value of %s has ended: %v", steps, k.ID, got)
+				}
 			}
 		}
 	})
@@ -226,6 +255,12 @@ func TestTraceFollowsKeysOfEarlierReleases(t *testing.T) {
 	}
 	if got := traced(open(t, kv, nil).Trace(registry.Suspect{Key: "k0"})); got != "k1 k2" {
 		t.Errorf("k0 has left %q", got)
+	}
+	trace := open(t, kv, nil).Trace(registry.Suspect{Key: "leaked"})
+	trace.AddKey("k0", time.Time{})
+	trace.Update()
+	if got := traced(trace); got != "k1 k2" {
+		t.Errorf("the maker of k0 has left %q", got)
 	}
 }
 

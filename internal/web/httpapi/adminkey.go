@@ -33,6 +33,8 @@ func (a *api) putAdminKey(req *request) error {
 	case ok && known.ID == registry.AdminKeyID: // repeated, perhaps by the key that was replaced
 	case ok:
 		return invalid("Field \"key\" is an API key already. Choose a new text.")
+	case req.key.ID == registry.PreviousAdminKeyID:
+		return registry.ErrReplacedValue
 	case req.key.Agent != "" || !req.key.ExpiresAt.IsZero():
 		return &problem{kind: kindForbidden, detail: "The admin key never expires, so an API key that does, or is for an agent, cannot set it. Use the admin key, or a key without these limits."}
 	default:
@@ -40,7 +42,7 @@ func (a *api) putAdminKey(req *request) error {
 			return err
 		}
 	}
-	until, err := a.Registry.RotateAdmin(&req.ctx, model.NewSecret(in.Key.Reveal()), overlap)
+	until, err := a.Registry.RotateAdmin(&req.ctx, model.NewSecret(in.Key.Reveal()), overlap, req.key.Makes())
 	if err != nil {
 		return err
 	}

@@ -31,11 +31,21 @@ func (a *api) traceKey(req *request) error {
 	if err != nil {
 		return err
 	}
+	if _, exists := a.Registry.Key(suspect.Key); suspect.OnlyPrevious && !exists {
+		return invalid("No key has this id now, so there is no present value to leave out. Trace it without previous.")
+	}
 	t := tracer{req: req, Trace: a.Registry.Trace(suspect), out: wire.KeyTrace{Objects: []wire.TracedObject{}}}
+	t.addActions(suspect.Since)
+	t.Update()
 	if err := t.addObjects(); err != nil {
 		return err
 	}
-	t.addActions(suspect.Since)
+	if suspect.OnlyPrevious && slices.ContainsFunc(t.Keys, func(k registry.Traced[*access.Key]) bool { return k.Origin[0].Version == 0 }) {
+		t.warn("An earlier release has not recorded which value made a key, so the list may have keys of the present value.")
+	}
+	if a.HasOlderNode != nil && a.HasOlderNode() {
+		t.warn("A node may run a release before 1.1.0, which accepts withdrawn secrets and ended links. Upgrade it, and trace again.")
+	}
 	return req.json(http.StatusOK, t.out)
 }
 
@@ -69,9 +79,21 @@ func (t *tracer) add(kind, id, detail string, origin access.Origin) {
 	t.out.Objects = append(t.out.Objects, wire.TracedObject{Kind: kind, ID: id, Detail: detail, By: m.Key, At: wire.At(m.At), Caller: caller})
 }
 
+// changedNote marks an object that may be one of the operator's own.
+func changedNote(created time.Time, origin access.Origin) string {
+	if created.Before(origin.Maker().At) {
+		return " (it existed before, and was changed)"
+	}
+	return ""
+}
+
 func (t *tracer) addObjects() error {
 	for _, found := range t.Keys[max(0, len(t.Keys)-maxTraced):] {
 		k := found.Object
+		if k.ID == registry.AdminKeyID {
+			t.warn("The present admin key was set by %s. Replace it with grantd admin-key rotate --overlap 0s.", found.Origin.Maker().Key)
+			continue
+		}
 		detail := strings.Join(k.Permissions, ",") + " for tenant " + k.Tenant
 		if k.Name != "" {
 			detail = k.Name + ": " + detail
@@ -79,10 +101,10 @@ func (t *tracer) addObjects() error {
 		if k.ByPrevious {
 			detail += ", by its previous value"
 		}
-		t.add(wire.TracedKeys, k.ID, detail, found.Origin)
+		t.add(wire.TracedKeys, k.ID, detail+changedNote(k.CreatedAt, found.Origin), found.Origin)
 	}
 	for _, found := range t.Webhooks {
-		t.add(wire.TracedWebhooks, setupID(found.Object), found.Object.URL, found.Origin)
+		t.add(wire.TracedWebhooks, setupID(found.Object), found.Object.URL+changedNote(found.Object.CreatedAt, found.Origin), found.Origin)
 	}
 	unknown := 0
 	links, err := t.req.a.Connect.Links("", maxTraced, func(l *connect.Link) bool {

@@ -8,8 +8,8 @@ import (
 // keyWatchEvery is how often a long request checks whether its key has ended.
 const keyWatchEvery = 5 * time.Second
 
-// untilKeyEnds returns a context that also ends when the caller's key is deleted, or its value is replaced without
-// an overlap. A stream or a WebSocket could otherwise keep a leaked key's access for days (I12). An expiry does not
+// untilKeyEnds returns a context that also ends when the caller's key is deleted, or its value is
+// withdrawn. A stream or a WebSocket could otherwise keep a leaked key's access for days (I12). An expiry does not
 // break a download off.
 func (req *request) untilKeyEnds(parent context.Context) (ctx context.Context, stop func()) {
 	ctx, cancel := context.WithCancel(parent)
@@ -18,7 +18,7 @@ func (req *request) untilKeyEnds(parent context.Context) (ctx context.Context, s
 		defer cancel()
 		tick := time.NewTicker(keyWatchEvery)
 		defer tick.Stop()
-		for maker := key.Makes().Maker(); !registry.HasEnded(maker); {
+		for !registry.ValueHasEnded(key) {
 			select {
 			case <-tick.C:
 			case <-ctx.Done():

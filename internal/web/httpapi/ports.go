@@ -118,6 +118,8 @@ type Deps struct {
 	CheckMintingKnown func() error
 	// CheckSetupKnown is the same for what grantd apply stores.
 	CheckSetupKnown func() error
+	// HasOlderNode reports whether some node may run a release before 1.1.0; nil: none does.
+	HasOlderNode func() bool
 	// Rates limits the requests of API keys; nil: there is no limit.
 	Rates       *access.Rates
 	Grants      Grants

@@ -102,7 +102,7 @@ var sentinels = []sentinel{
 	{registry.ErrDeletedBefore, kind{wire.CodeConflict, http.StatusConflict, "Deleted before", 0}, ""},
 	{registry.ErrWithdrawn, kind{wire.CodeWithdrawn, http.StatusConflict, "The secret is withdrawn", 0}, ""},
 	{registry.ErrReplacedValue, kindForbidden,
-		"This request uses the previous value of a rotated API key, or a key that was made with that value. Neither can delete the rotated key, give it another value, or replace the admin key. Use the new value, or another key."},
+		"This request uses the previous value of a rotated API key, or a key that this value has made since the rotation. Neither can delete or limit the rotated key, give it another value, or replace the admin key. Use the new value, or another key."},
 	{model.ErrExists,
 		kind{wire.CodeAccountExists, http.StatusConflict, "Account exists already", 0},
 		"An account of this name exists. Choose another id. After a disconnect, the account can take another integration or type of credential, but never another user."},
