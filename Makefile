@@ -97,6 +97,7 @@ soak: sim chaos ## run for hours what is long by nature: many random lives, many
 	$(GO) test -count 1 -timeout 2h -run TestTablesOfFrameworks ./internal/moving/accountfile -tables.seeds 500
 	$(GO) test -count 1 -timeout 2h -run TestDamageAnywhere ./storage -damage.places 100 -damage.seed 0
 	$(GO) test -count 1 -run TestCrashInAnyStepOfAReplacement ./cluster/consensus -replacement.seed $(FIRST)
+	$(GO) test -count 1 -timeout 2h -run TestWhatWasEndedStaysEnded ./internal/node -ending.seeds $(SEEDS)
 	$(GO) test -count 1 -run TestEntriesReadForEachAccount ./actors -backlog.entries 1000000
 	$(GO) test -count 1 -timeout 2h -run TestNoGrantIsLostWhileAccountsChangeSides ./internal/cli -sides.seeds $(SEEDS)
 	PRODUCTS_LONG=1 $(GO) test -v -count 1 -timeout 1h -run 'TestReal(CouchDB|MinIO|Gitea)' ./tests/credentials

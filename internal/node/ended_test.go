@@ -1,0 +1,329 @@
+package node_test
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"path"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/grantd/grantd/bench/strict"
+	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/node"
+	"github.com/grantd/grantd/internal/node/nodetest"
+	"github.com/grantd/grantd/internal/registry"
+	"github.com/grantd/grantd/wire"
+)
+
+var endingSeeds = flag.Uint64("ending.seeds", 2, "how many random lives TestWhatWasEndedStaysEnded plays")
+
+// thing is something that gives access, and what the test expects of it.
+type thing struct {
+	name   string
+	tenant string // empty for the value of a key, which is for all tenants
+	from   *keyValue
+	ended  bool
+	works  func(at string) bool
+	// Only links have these. back is set while a person is at the provider.
+	link    wire.Link
+	back    url.Values
+	browser string
+}
+
+// keyValue is a value of a declared key, from its declaration to its end.
+type keyValue struct {
+	thing
+	id   string
+	text wire.Secret
+}
+
+// life makes and ends things at random. It is shorter than any overlap or time to live.
+type life struct {
+	application
+	*rand.Rand
+	things    []*thing
+	values    []*keyValue
+	withdrawn map[wire.Secret]bool
+}
+
+// TestWhatWasEndedStaysEnded holds promise I12 from both sides: after each step, exactly the things that were
+// not ended work.
+func TestWhatWasEndedStaysEnded(t *testing.T) {
+	t.Parallel()
+	long(t)
+	for seed := range *endingSeeds {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				c := start(t, nodetest.Options{Shards: 2, Provider: strict.Options{Issuer: idp, AccessTTL: 24 * time.Hour, CodeTTL: time.Hour}})
+				c.Balance()
+				l := &life{application: newApplication(t, c, false), Rand: rand.New(rand.NewPCG(seed, 0)), withdrawn: map[wire.Secret]bool{}}
+				steps := []func(){l.declare, l.declare, l.derive, l.derive, l.derive, l.repeat, l.repeat, l.endKey, l.endCustomer, l.follow, l.follow, l.restart}
+				for range 100 {
+					time.Sleep(time.Millisecond)
+					steps[l.IntN(len(steps))]()
+					l.check()
+				}
+			})
+		})
+	}
+}
+
+func (l *life) oneOf(names ...string) string { return names[l.IntN(len(names))] }
+func (l *life) anyNode() string              { return l.oneOf(l.c.Names()...) }
+func (l *life) operator() *client.Client     { return l.api(l.anyNode(), backendKey) }
+
+func (l *life) check() {
+	for _, th := range l.things {
+		if at := l.anyNode(); th.works(at) == th.ended {
+			l.t.Fatalf("at %s, %s works: %v", at, th.name, th.ended)
+		}
+	}
+}
+
+func (l *life) end(why string, covers func(*thing) bool) {
+	l.t.Log(why)
+	for _, th := range l.things {
+		th.ended = th.ended || covers(th)
+	}
+}
+
+func (l *life) endValue(v *keyValue, withdrawn bool) {
+	l.withdrawn[v.text] = withdrawn
+	l.end(v.name+" ends", func(th *thing) bool { return th == &v.thing || th.from == v })
+}
+
+// working returns the values of a key that work, the present one last.
+func (l *life) working(id string) []*keyValue {
+	return slices.DeleteFunc(slices.Clone(l.values), func(v *keyValue) bool { return v.ended || v.id != id })
+}
+
+func (l *life) accepts(route string, key wire.Secret) func(string) bool {
+	return func(at string) bool {
+		req, err := http.NewRequestWithContext(l.t.Context(), http.MethodGet, "http://127.0.0.1:8420"+route, nil)
+		l.must(err)
+		req.Header.Set("Authorization", "Bearer "+key.Reveal())
+		res, err := l.http(at).Do(req)
+		l.must(err)
+		l.must(res.Body.Close())
+		return res.StatusCode != http.StatusUnauthorized
+	}
+}
+
+// put declares a value, and notes the consequences unless it is refused.
+func (l *life) put(id string, text wire.Secret, overlap string, reinstate bool) error {
+	spec := wire.NewKey{Tenant: wire.All, Permissions: []string{wire.PermAdmin}}
+	if _, err := l.operator().PutKey(l.t.Context(), id, wire.KeyDeclaration{NewKey: spec, Secret: text, Overlap: overlap, Reinstate: reinstate}); err != nil {
+		return err
+	}
+	for _, v := range l.working(id) {
+		if overlap == "0s" {
+			l.endValue(v, true)
+		}
+	}
+	v := &keyValue{id: id, text: text, thing: thing{name: fmt.Sprintf("value %d of %s", len(l.things), id), works: l.accepts("/v1/installation", text)}}
+	l.t.Log(v.name, "is declared")
+	l.values, l.things = append(l.values, v), append(l.things, &v.thing)
+	return nil
+}
+
+func (l *life) declare() {
+	id, overlap := l.oneOf("a", "b"), l.oneOf("0s", "24h", "24h")
+	if len(l.working(id)) == 2 {
+		overlap = "0s"
+	}
+	l.must(l.put(id, wire.Secret(registry.NewKeyText(id).Reveal()), overlap, false))
+}
+
+// repeat declares a value again that has ended. What was made with it stays ended even if the value comes back.
+func (l *life) repeat() {
+	ended := slices.DeleteFunc(slices.Clone(l.values), func(v *keyValue) bool { return !v.ended })
+	if len(ended) == 0 {
+		return
+	}
+	v, reinstate := ended[l.IntN(len(ended))], l.IntN(3) == 0
+	err := l.put(l.oneOf(v.id, "a"), v.text, "0s", reinstate)
+	if l.withdrawn[v.text] && !reinstate {
+		if client.CodeOf(err) != wire.CodeWithdrawn {
+			l.t.Fatalf("%s is declared again: %v", v.name, err)
+		}
+		return
+	}
+	l.must(err)
+	l.values = slices.DeleteFunc(l.values, func(o *keyValue) bool { return o == v })
+	l.things = slices.DeleteFunc(l.things, func(o *thing) bool { return o == &v.thing })
+}
+
+func (l *life) endKey() {
+	id, prune := l.oneOf("a", "b"), l.IntN(2) == 0
+	values := l.working(id)
+	switch {
+	case len(values) == 0:
+	case prune:
+		l.must(l.operator().PruneKey(l.t.Context(), id))
+	default:
+		l.must(l.operator().DeleteKey(l.t.Context(), id))
+	}
+	for i, v := range values {
+		l.endValue(v, !prune || i < len(values)-1)
+	}
+}
+
+// derive makes a minted key and a session with some value, and a link with that value or the minted key.
+func (l *life) derive() {
+	values := l.working(l.oneOf("a", "b"))
+	if len(values) == 0 {
+		return
+	}
+	ctx, v, tenant := l.t.Context(), values[l.IntN(len(values))], l.oneOf("acme", "globex")
+	add := func(kind string, th thing) {
+		th.name, th.tenant, th.from = fmt.Sprintf("%s %d for %s from %s", kind, len(l.things), tenant, v.name), tenant, v
+		l.things = append(l.things, &th)
+	}
+	api := l.api(l.anyNode(), v.text)
+	minted, err := api.MintKey(ctx, wire.NewKey{Tenant: tenant, Permissions: []string{wire.PermLinksCreate}, TTL: "1h"})
+	l.must(err)
+	add("minted key", thing{works: l.accepts("/v1/installation", minted.Secret)})
+	session, err := api.CreateSession(ctx, wire.NewSession{Tenant: tenant, TTL: "1h"})
+	l.must(err)
+	add("session", thing{works: l.accepts("/v1/session/integrations", session.Key)})
+	if l.IntN(2) == 0 {
+		api = l.api(l.anyNode(), minted.Secret)
+	}
+	link, err := api.CreateLink(ctx, wire.NewLink{Tenant: tenant, Account: l.oneOf("crm", "mail"), Integration: nodetest.Integration, TTL: "1h"})
+	l.must(err)
+	add("link", thing{link: link, works: func(at string) bool {
+		_, err := l.c.Core(at).Connect.Look(ctx, path.Base(link.URL.Reveal()))
+		return err == nil
+	}})
+}
+
+// follow cancels a link, sends a person to the provider, or lets one return.
+func (l *life) follow() {
+	links := slices.DeleteFunc(slices.Clone(l.things), func(th *thing) bool { return th.link.ID == "" || th.ended && th.back == nil })
+	if len(links) == 0 {
+		return
+	}
+	switch th := links[l.IntN(len(links))]; {
+	case !th.ended && l.IntN(4) == 0:
+		l.must(l.operator().CancelLink(l.t.Context(), th.link.ID))
+		th.ended = true
+	case th.back == nil:
+		th.back, th.browser = setOut(l.t, l.c, l.anyNode(), path.Base(th.link.URL.Reveal()))
+	default:
+		got := l.c.Core(l.anyNode()).Connect.Finish(within(l.t, time.Minute), "", th.back, th.browser)
+		if (got.Outcome == connect.OutcomeDone) == th.ended {
+			l.t.Fatalf("%s has the outcome %s", th.name, got.Outcome)
+		}
+		th.ended, th.back = true, nil
+	}
+}
+
+func (l *life) endCustomer() {
+	ctx, tenant, core := l.t.Context(), l.oneOf("acme", "globex"), l.c.Core(l.anyNode())
+	switch l.IntN(3) {
+	case 0:
+		if _, err := l.operator().Disconnect(ctx, tenant+"/crm"); client.CodeOf(err) != wire.CodeNotFound {
+			l.must(err)
+		}
+		l.end("crm is disconnected at "+tenant, func(th *thing) bool { return th.link.Account == tenant+"/crm" })
+	case 1:
+		_, err := core.Registry.AddRevocation(ctx, registry.Job{ID: fmt.Sprint(l.Uint64()), Tenant: tenant, Rate: 100, AskedAt: time.Now()})
+		l.must(err)
+		l.end(tenant+" is revoked", func(th *thing) bool { return th.link.ID != "" && th.tenant == tenant })
+	default:
+		l.must(core.Registry.NameTenant(ctx, tenant, "A customer"))
+		_, err := core.Offboarding.DeleteTenant(ctx, tenant, "admin", true)
+		l.must(err)
+		for _, at := range l.c.Names() {
+			l.c.Await(5*time.Minute, "the deletion", func() bool { return l.c.Core(at).Registry.CheckOpen(tenant) == nil })
+		}
+		l.end(tenant+" is deleted", func(th *thing) bool { return th.tenant == tenant })
+	}
+}
+
+func (l *life) restart() {
+	name := l.anyNode()
+	l.t.Log(name, "restarts")
+	l.c.Kill(name)
+	l.c.Start(name)
+	l.c.Settle()
+	l.c.Balance()
+}
+
+func TestTraceReadsTheAuditLog(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		a, ctx := aloneApplication(t, false), t.Context()
+		a.connect("ann", "mail")
+		operator, spec := a.api("n1", backendKey), wire.KeyDeclaration{NewKey: wire.NewKey{Tenant: wire.All, Permissions: []string{wire.PermAdmin}}}
+		leaked, err := operator.PutKey(ctx, "worker", spec)
+		a.must(err)
+		present, err := operator.RotateKey(ctx, "worker", wire.KeyRotation{})
+		a.must(err)
+		gone, err := a.api("n1", leaked.Secret).PutKey(ctx, "gone", spec)
+		a.must(err)
+		for _, key := range []wire.Secret{present.Secret, gone.Secret, leaked.Secret} {
+			time.Sleep(time.Second)
+			_, err = a.api("n1", key).Token(ctx, "acme/mail", 0)
+			a.must(err)
+		}
+		a.must(a.api("n1", present.Secret).DeleteKey(ctx, "gone"))
+		time.Sleep(time.Minute)
+
+		trace, err := operator.TraceKey(ctx, "worker", client.TraceFilter{Previous: true})
+		a.must(err)
+		var got []string
+		for _, action := range trace.Actions {
+			got = append(got, action.By+": "+action.Object)
+		}
+		if want := []string{"worker: gone", "gone: acme/mail", "worker: acme/mail"}; !slices.Equal(got, want) {
+			t.Errorf("the actions are %q, with the warnings %q", got, trace.Warnings)
+		}
+	})
+}
+
+// endlessAPI answers with a stream that lasts until the request is cancelled.
+type endlessAPI struct{}
+
+func (endlessAPI) RoundTrip(r *http.Request) (*http.Response, error) {
+	body, w := io.Pipe()
+	context.AfterFunc(r.Context(), func() { w.Close() })
+	return &http.Response{StatusCode: http.StatusOK, Header: http.Header{"Content-Type": {"text/event-stream"}}, ContentLength: -1, Body: body, Request: r}, nil
+}
+
+func TestProxiedStreamEndsWithItsKey(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		a, ctx, spec := aloneApplication(t, false), t.Context(), nodetest.Spec()
+		a.connect("ann", "mail")
+		spec.Overrides["api_base_url"] = []byte(`"https://api.test"`)
+		_, _, err := a.c.Core("n1").Registry.PutIntegration(ctx, nodetest.Integration, spec, model.Secret{})
+		a.must(err)
+		operator := a.api("n1", backendKey)
+		key, err := operator.CreateKey(ctx, wire.NewKey{Tenant: wire.All, Permissions: []string{wire.PermProxy}, TTL: "10s"})
+		a.must(err)
+
+		req := httptest.NewRequestWithContext(ctx, http.MethodGet, "/v1/proxy/acme/mail/events", nil)
+		req.Header.Set("Authorization", "Bearer "+key.Secret.Reveal())
+		lasted, began := make(chan time.Duration), time.Now()
+		go func() {
+			node.WholeAPI(a.c.Core("n1"), endlessAPI{}).ServeHTTP(httptest.NewRecorder(), req)
+			lasted <- time.Since(began)
+		}()
+		time.Sleep(time.Minute)
+		a.must(operator.DeleteKey(ctx, key.ID))
+		if d := <-lasted; d < time.Minute || d > time.Minute+6*time.Second {
+			t.Errorf("the key was deleted after a minute, and the stream has lasted for %v", d)
+		}
+	})
+}
