@@ -20,7 +20,6 @@ const (
 	CodeOtherIdentity        Code = "other_identity"         // 409: another user authorised than the one who connected the account
 	CodeAmbiguous            Code = "ambiguous"              // 409: more than one account fits
 	CodeConflict             Code = "conflict"               // 409: it was changed meanwhile; read it again and decide anew
-	CodeWithdrawn            Code = "withdrawn"              // 409: the secret was deleted or replaced before
 	CodeLastNode             Code = "last_node"              // 409: the last node of a cluster cannot be removed
 	CodeIntegrationInUse     Code = "integration_in_use"     // 409: accounts still use it
 	CodeLinkExpired          Code = "link_expired"           // 410: the link was not confirmed in time, or its grant was dropped before
@@ -41,6 +40,9 @@ const (
 	CodeAPITimeout           Code = "api_timeout"            // 504: the provider's API did not answer a proxied request in time
 	CodeNotReady             Code = "not_ready"              // 503: the node cannot serve accounts now (GET /readyz); another one may
 )
+
+// ReasonWithdrawn is the reason of a [CodeConflict] that refuses a secret which was deleted or replaced before.
+const ReasonWithdrawn = "withdrawn"
 
 // ProblemType is the media type of a [Problem] (RFC 9457).
 const ProblemType = "application/problem+json"

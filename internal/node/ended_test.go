@@ -2,6 +2,7 @@ package node_test
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -153,7 +154,7 @@ func (l *life) repeat() {
 	v, reinstate := ended[l.IntN(len(ended))], l.IntN(3) == 0
 	err := l.put(l.oneOf(v.id, "a"), v.text, "0s", reinstate)
 	if l.withdrawn[v.text] && !reinstate {
-		if client.CodeOf(err) != wire.CodeWithdrawn {
+		if refusal, ok := errors.AsType[*client.Error](err); !ok || refusal.Reason != wire.ReasonWithdrawn {
 			l.t.Fatalf("%s is declared again: %v", v.name, err)
 		}
 		return

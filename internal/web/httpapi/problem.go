@@ -100,7 +100,7 @@ var sentinels = []sentinel{
 	{model.ErrOldClusterRuns, kind{wire.CodeConflict, http.StatusConflict, "The old cluster runs", 0}, ""},
 	{offboarding.ErrConnectedSince, kind{wire.CodeConflict, http.StatusConflict, "Connected since an earlier revocation", 0}, ""},
 	{registry.ErrDeletedBefore, kind{wire.CodeConflict, http.StatusConflict, "Deleted before", 0}, ""},
-	{registry.ErrWithdrawn, kind{wire.CodeWithdrawn, http.StatusConflict, "The secret is withdrawn", 0}, ""},
+	{registry.ErrWithdrawn, kind{wire.CodeConflict, http.StatusConflict, "The secret is withdrawn", 0}, ""},
 	{registry.ErrReplacedValue, kindForbidden,
 		"This request uses the previous value of a rotated API key, or a key that this value has made since the rotation. Neither can delete or limit the rotated key, give it another value, or replace the admin key. Use the new value, or another key."},
 	{model.ErrExists,
@@ -243,7 +243,8 @@ func fromSentinel(row *sentinel, err error) *problem {
 	if p.detail == "" {
 		p.detail, p.reason = sentence(strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": ")), "" // the code says that already
 	}
-	if p.code == wire.CodeWithdrawn {
+	if errors.Is(err, registry.ErrWithdrawn) {
+		p.reason = wire.ReasonWithdrawn
 		p.detail += `. Choose a new one. If you are sure that it has not leaked, add "reinstate": true, or --reinstate to a command.`
 	}
 	return p
