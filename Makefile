@@ -69,7 +69,7 @@ test-all: deps ## install what is missing, and run all suites; test-rest leaves 
 	@$(GO) run ./scripts/suites -only '$(ONLY)' go rest
 
 # scripts/suites/table.go has the suites.
-test-rest test-race test-system test-browser test-clients test-conformance test-deploy test-upgrade: deps
+test-rest test-race test-system test-browser test-company test-clients test-conformance test-deploy test-upgrade: deps
 test-go test-packages test-simulations: servers
 test-%:
 	@$(GO) run ./scripts/suites -only '$(ONLY)' $*

@@ -2,6 +2,7 @@ package authserver
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/hmac"
 	"crypto/rand"
 	"crypto/sha256"
@@ -57,7 +58,7 @@ type Proxy struct {
 	requests []*Request
 }
 
-func newProxy() *Proxy {
+func newProxy(o Options) *Proxy {
 	p := &Proxy{transport: &http.Transport{MaxIdleConnsPerHost: 256}}
 	_, _ = rand.Read(p.key[:]) // never fails
 	reverse := &httputil.ReverseProxy{
@@ -65,9 +66,10 @@ func newProxy() *Proxy {
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.SetURL(p.target.Load())
 			r.Out.Host = r.In.Host // so that the server sees the address that it announces
+			r.SetXForwarded()
 		},
 	}
-	p.front = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	p.front = httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case p.target.Load() == nil:
 			http.Error(w, "the server is not there yet", http.StatusServiceUnavailable)
@@ -77,6 +79,12 @@ func newProxy() *Proxy {
 			reverse.ServeHTTP(w, r)
 		}
 	}))
+	if o.Listener != nil {
+		_ = p.front.Listener.Close()
+		p.front.Listener = o.Listener
+	}
+	p.front.Start()
+	p.front.URL = cmp.Or(o.URL, p.front.URL)
 	return p
 }
 

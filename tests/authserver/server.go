@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net"
 	"net/url"
 	"strconv"
 	"strings"
@@ -75,6 +76,10 @@ type Options struct {
 	// People are further claims of people, by the name with which they sign in. If there are any, clients
 	// can request the scopes email and groups. They work only with [OIDCProvider].
 	People map[string]map[string]any
+	// Listener accepts the requests to URL, which may be https with [OIDCProvider]. If it is nil, the server
+	// has a free port of this machine.
+	Listener net.Listener
+	URL      string
 }
 
 // Server is a running authorization server behind a counting proxy. Its methods
@@ -104,7 +109,7 @@ func Start(t testing.TB, kind Kind, o Options) *Server {
 	if o.RedirectURI == "" {
 		o.RedirectURI = "http://127.0.0.1:1/callback"
 	}
-	s := &Server{Proxy: newProxy(), Kind: kind, redirectURI: o.RedirectURI, secret: model.NewSecret(rand.Text() + rand.Text()), options: o}
+	s := &Server{Proxy: newProxy(o), Kind: kind, redirectURI: o.RedirectURI, secret: model.NewSecret(rand.Text() + rand.Text()), options: o}
 	t.Cleanup(s.Proxy.close)
 	t.Cleanup(func() {
 		if s.running == nil {

@@ -36,6 +36,9 @@ export async function launch(executablePath, options) {
   }
 }
 
+// launchInNamespace starts a browser that looks names up, for a test that has a network of its own.
+export const launchInNamespace = (executablePath) => launch(executablePath, { args: args.filter((arg) => !arg.startsWith('--host-resolver-rules')) })
+
 // launchWithProfile starts the browser with a folder in which it saves logins, and returns its one context.
 export async function launchWithProfile(executablePath, profile, options) {
   const context = await chromium.launchPersistentContext(profile, { executablePath, args: [...args, '--password-store=basic'], ...options })

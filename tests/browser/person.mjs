@@ -10,10 +10,15 @@ export async function authorise(page, link, login) {
 // consent does the same from the page of a link. end is the URL at which the person ends.
 export async function consent(page, login, end) {
   await page.getByRole('button').click()
+  await logIn(page, login)
+  await page.waitForURL(end)
+  return page.locator('body').innerText()
+}
+
+// logIn goes through the two pages of oidc-provider.
+export async function logIn(page, login) {
   await page.locator('input[name=login]').fill(login)
   await page.locator('input[name=password]').fill('any')
   await page.locator('button[type=submit]').click()
   await page.locator('button[type=submit]', { hasText: 'Continue' }).click()
-  await page.waitForURL(end)
-  return page.locator('body').innerText()
 }

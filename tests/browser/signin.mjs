@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import axe from 'axe-core'
 import { launch } from './launch.mjs'
 import { beyond, faults, follow, overflow, walk } from './page.mjs'
+import { logIn } from './person.mjs'
 
 const { url, executable, zone, pictures } = JSON.parse(await text(process.stdin))
 const DESKTOP = { width: 1440, height: 900 }
@@ -39,25 +40,17 @@ async function examine(name) {
   saw.problems.push(...[...problems, ...elements].map((problem) => `${name}: ${problem}`))
 }
 
-// logIn goes through the identity provider's two pages.
-async function logIn(login) {
-  await page.locator('input[name=login]').fill(login)
-  await page.locator('input[name=password]').fill('any')
-  await page.getByRole('button', { name: 'Sign-in' }).click()
-  await page.getByRole('button', { name: 'Continue' }).click()
-}
-
 await page.goto(url + '/ui/keys')
 await picture('signin')
 await link('Continue with').click()
-await logIn('visitor')
+await logIn(page, 'visitor')
 await page.getByRole('alert').waitFor()
 await page.waitForLoadState()
 await examine('refused')
 saw.cookiesOfRefused = (await context.cookies(url)).map((c) => c.name).filter((name) => name.includes('grantd'))
 
 await link('Use another account').click()
-await logIn('operator')
+await logIn(page, 'operator')
 await page.getByRole('heading', { name: 'API keys' }).waitFor() // the page that was asked for
 await page.waitForLoadState()
 saw.texts.header = await page.getByRole('banner').innerText()

@@ -18,9 +18,11 @@ import (
 	"testing"
 
 	"go.uber.org/goleak"
+
+	"github.com/grantd/grantd/tests/process"
 )
 
 func TestMain(m *testing.M) {
-	isolate()
+	process.Isolate()
 	goleak.VerifyTestMain(m)
 }

@@ -29,21 +29,6 @@ const (
 // addrPrefix begins all addresses. Its range is reserved for tests (RFC 2544).
 const addrPrefix = "198.18.0."
 
-// envIsolated is set in a process that [isolate] has started.
-const envIsolated = "CHAOS_ISOLATED"
-
-// isolate starts this process again in a network namespace of its own. It returns there, or if that is
-// not possible. Otherwise the test would change the links of the machine, and at each such change
-// browsers end their requests, also those of other tests.
-func isolate() {
-	unshare, err := exec.LookPath("unshare")
-	if os.Getenv(envIsolated) != "" || err != nil || exec.Command(unshare, "--net", "true").Run() != nil {
-		return
-	}
-	_ = exec.Command("go", "list", "-deps", "../../cmd/grantd", "../../scripts/certs").Run() // fetches modules while that is possible
-	panic(syscall.Exec(unshare, append([]string{"unshare", "--net"}, os.Args...), append(os.Environ(), envIsolated+"=1")))
-}
-
 // network is a bridge in the namespace of the test. The test has an address on it, and so has each
 // node, in its own namespace.
 type network struct {
@@ -57,9 +42,7 @@ var networks atomic.Int64
 // newNetwork creates the network of the nodes. It skips the test if that is not possible.
 func newNetwork(t *testing.T, nodes []string) *network {
 	t.Helper()
-	if os.Getenv(envIsolated) == "" {
-		t.Skip("network namespaces need unshare and root: run the test as root, for instance in a container with --privileged")
-	}
+	process.NeedIsolation(t)
 	process.Need(t, "ip")
 	process.Need(t, "nft")
 	removeLeftovers(t)

@@ -154,6 +154,8 @@ const provider = new Provider(issuer, {
   },
 });
 
+provider.proxy = issuer.startsWith('https:'); // A reverse proxy ends TLS.
+
 // Why a request was refused, for whoever reads the output of a failed test. The
 // messages of oidc-provider's errors hold no tokens.
 for (const event of ['authorization.error', 'grant.error', 'introspection.error', 'registration_create.error', 'revocation.error', 'server_error']) {
