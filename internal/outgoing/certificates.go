@@ -109,6 +109,7 @@ func (t *Transport) With(c Certificates) http.RoundTripper {
 // CloseIdleConnections closes unused connections, including those made through [Transport.With].
 func (t *Transport) CloseIdleConnections() {
 	t.Transport.CloseIdleConnections()
+	t.tunnels.closeIdle()
 	t.variants.mu.Lock()
 	defer t.variants.mu.Unlock()
 	for _, variant := range t.variants.all {

@@ -53,6 +53,7 @@ type Transport struct {
 	proxy    Proxy
 	dialer   *dialer
 	variants variants
+	tunnels  tunnelPool
 }
 
 // NewTransport returns a transport that checks the resolved address when it dials. So without a
@@ -102,9 +103,9 @@ func (t *Transport) send(req *http.Request) (*http.Response, error) {
 		return t.Transport.RoundTrip(req)
 	}
 	r := route{via: via, forwarded: req.URL.Scheme == "http" && !isSOCKS(via)}
-	send := t.Transport.RoundTrip
-	if r.forwarded {
-		send = t.forward
+	send := t.forward
+	if !r.forwarded {
+		send = t.tunnels.current(t.Transport).RoundTrip
 	}
 	res, err := send(req.WithContext(context.WithValue(req.Context(), routeKey{}, r)))
 	t.proxy.streak.note(err)

@@ -67,6 +67,22 @@ func TestRequestsGoThroughTheProxy(t *testing.T) {
 	}
 }
 
+func TestAnOldTunnelGetsNoRequest(t *testing.T) {
+	p, o := company(t, httptest.NewServer)
+	o.IdleTimeout = time.Hour
+	tr := open(t, o)
+	for range 2 {
+		if err := get(t, tr, outside[0]); err != nil {
+			t.Fatal(err)
+		}
+		tr.tunnels.since = time.Now().Add(time.Hour) // However slow the machine is, the tunnel is young.
+		p.Refuse(http.StatusServiceUnavailable)
+	}
+	defer tr.tunnels.transport.CloseIdleConnections()
+	tr.tunnels.since = time.Now().Add(-tunnelUse)
+	wantHop(t, get(t, tr, outside[0]), HopProxy, "(503)")
+}
+
 func TestFailuresOfTheProxyNameIt(t *testing.T) {
 	p, o := company(t, httptest.NewServer)
 	for status, want := range map[int]string{403: "refuses the host (403)", 407: "password (407)", 502: "could not reach the host (502)"} {

@@ -28,8 +28,8 @@ func TestInsideACompany(t *testing.T) {
 		{"the proxy", c.proxy},
 		{"webhooks", c.webhookArrives},
 		{"backups", c.backups},
-		{"Squid restarts during a pause", c.restartSquidDuringAPause},
-		{"Squid restarts under load", c.restartSquid},
+		{"Squid is killed under load", c.restartSquid},
+		{"Squid restarts gracefully under load", c.restartSquidGracefully},
 		{"the logs", c.logs},
 	} {
 		if !t.Run(step.name, step.run) {

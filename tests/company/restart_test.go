@@ -19,16 +19,17 @@ import (
 	"github.com/grantd/grantd/wire"
 )
 
-// restartSquidDuringAPause takes the manual's steps for a planned restart, which must cost no grant.
-func (c *company) restartSquidDuringAPause(t *testing.T) {
-	accounts := c.importAccounts(t, "paused", 2)
-	refreshes := startLoad(t, accounts, c.refresh)
-	refreshes.awaitSuccesses(t, 4)
-	run(t, c.command(t, "integrations", "pause", "crm"))
-	refreshes.stop() // waits for those that are under way
-	c.squid.kill()
+// restartSquidGracefully must cost no grant, although refreshes keep its tunnels busy.
+func (c *company) restartSquidGracefully(t *testing.T) {
+	accounts := c.importAccounts(t, "drained", 4)
+	refreshes := startLoad(t, accounts, func(ctx context.Context, account string) error {
+		retry.Sleep(ctx, 150*time.Millisecond) // At a higher rate, the provider would forget the grants that wait.
+		return c.refresh(ctx, account)
+	})
+	refreshes.awaitSuccesses(t, 20)
+	c.squid.shutDown()
+	t.Logf("refreshes: %v", refreshes.stop())
 	c.squid.start()
-	run(t, c.command(t, "integrations", "resume", "crm"))
 	for _, account := range accounts {
 		if !c.survives(t, account) {
 			t.Errorf("%s has lost its grant", account)

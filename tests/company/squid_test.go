@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/grantd/grantd/tests/balancer"
@@ -59,6 +60,12 @@ func (s *squid) start() {
 // kill cuts all tunnels at once, and returns when Squid has exited.
 func (s *squid) kill() {
 	_ = s.cmd.Process.Kill()
+	_ = s.cmd.Wait()
+}
+
+// shutDown returns when Squid has exited by itself, 30 seconds after it has stopped listening.
+func (s *squid) shutDown() {
+	_ = s.cmd.Process.Signal(syscall.SIGTERM)
 	_ = s.cmd.Wait()
 }
 
