@@ -38,6 +38,9 @@ func holdsValue(at string, have, want any, moving []string) error {
 			if slices.Contains(passing, name) || slices.Contains(refreshed, name) && slices.Contains(moving, fmt.Sprintf("%v/%v", want["tenant"], want["id"])) {
 				continue
 			}
+			if name == "answer" && want["account"] == "former/key" {
+				continue // the receiver's answer is erased with the deleted tenant
+			}
 			if name == "id" && want["event"] != nil {
 				continue // the id of a delivery is opaque; the old ids are still accepted
 			}
