@@ -47,7 +47,8 @@ func TestAcceptanceIsNotedOnceAtATime(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if synctest.Wait(); r.ints.notes != 1 {
+		synctest.Wait()
+		if r.ints.notes != 1 {
 			t.Errorf("%d notes are being stored", r.ints.notes)
 		}
 		time.Sleep(time.Minute)

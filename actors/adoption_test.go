@@ -147,7 +147,8 @@ var errKilled = errors.New("the node was killed")
 // asked asks the node, which does not answer after its death.
 func asked[T any](s *sides, ask func(*actors.System) (T, error)) (v T, err error) {
 	node := s.node.Load()
-	if v, err = ask(node.System); node.dead.Load() {
+	v, err = ask(node.System)
+	if node.dead.Load() {
 		err = errKilled
 	}
 	return v, err
@@ -273,7 +274,8 @@ func (s *sides) handBack() {
 				s.crash()
 			}
 			err := <-back
-			if a = s.r.get(ref); err == nil {
+			a = s.r.get(ref)
+			if err == nil {
 				break
 			}
 			if try == 20 {

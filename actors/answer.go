@@ -47,7 +47,8 @@ func (sh *shard) seal(rec *model.Account, j *job, grant *model.Grant, ans *proto
 	if err := imports.Seal(&next, secrets{sh.sys}, access, grant.RefreshToken); err != nil {
 		return err
 	}
-	switch ans.AccessToken, ans.RefreshToken = next.AccessToken, next.RefreshToken; {
+	ans.AccessToken, ans.RefreshToken = next.AccessToken, next.RefreshToken
+	switch {
 	case grant.RefreshToken.IsZero():
 	case grant.RefreshExpiresIn > 0:
 		ans.RefreshExpiresAt = ans.At.Add(grant.RefreshExpiresIn)

@@ -189,7 +189,8 @@ func (a *account) fateNeverSent(l *claimLookup) {
 		return
 	}
 	a.lookup = nil
-	if attempt := a.rec.Claim.Attempt; a.applyOrLog((*protocol.Draft).NeverSent) {
+	attempt := a.rec.Claim.Attempt
+	if a.applyOrLog((*protocol.Draft).NeverSent) {
 		a.sys.attempts.Forget(attempt)
 	}
 	a.serveWaiters()

@@ -35,7 +35,8 @@ func (sh *shard) refreshTasks() schedule.Tasks {
 		Begin: func(e model.Due, ready time.Time) {
 			arrived := sys.load.TrackMessage(true)
 			sh.signal(e.Ref, func(a *account) {
-				if arrived(); a.job != nil && a.rec.Claim != nil { // Its outcome moves the entry.
+				arrived()
+				if a.job != nil && a.rec.Claim != nil { // Its outcome moves the entry.
 					a.endTask(nil)
 					return
 				}

@@ -189,7 +189,8 @@ func askSteadily(count, accounts int, obeys bool, ask func(account int) error) (
 			}
 			mu.Lock()
 			defer mu.Unlock()
-			if waits[i] = time.Since(due); err != nil {
+			waits[i] = time.Since(due)
+			if err != nil {
 				results.failed++
 			}
 			if tries > 1 {
@@ -336,7 +337,8 @@ func TestProviderThatIsDownGetsFewProbesHoweverManyCallersWait(t *testing.T) {
 						checks.Go(func() {
 							time.Sleep(at)
 							probes := flaky.count() - c.accounts
-							if t.Logf("%d probes after %v", probes, at); probes > limit*c.nodes {
+							t.Logf("%d probes after %v", probes, at)
+							if probes > limit*c.nodes {
 								t.Errorf("want at most %d", limit*c.nodes)
 							}
 						})

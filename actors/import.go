@@ -46,7 +46,8 @@ func (s *System) runImport(ctx context.Context, im imports.Import, trial bool) (
 	if err != nil {
 		return model.Imported{}, err
 	}
-	if got.Account = rec; !trial && got.Result != model.ImportKept && im.Exchanged.IsZero() {
+	got.Account = rec
+	if !trial && got.Result != model.ImportKept && im.Exchanged.IsZero() {
 		got.Account, _ = s.exchangeNonExpiring(ctx, rec)
 	}
 	return got, nil

@@ -59,7 +59,8 @@ func importOver(t *testing.T, way string, change func(*model.Import)) (changed [
 			}
 		}
 		before := r.importedValues(line.Ref)
-		if change(&line); w.bulk {
+		change(&line)
+		if w.bulk {
 			trial := r.importNewer(line, true)
 			if got := r.importNewer(line, false); got.Result != trial.Result || got.Kept != trial.Kept {
 				t.Errorf("the trial says %s %s, and the import %s %s", trial.Result, trial.Kept, got.Result, got.Kept)

@@ -53,7 +53,8 @@ func TestAnObservedAccountIsNeitherRefreshedNorRevoked(t *testing.T) {
 		if n := r.provider.Report().Refreshes; n != 0 {
 			t.Errorf("the provider got %d refreshes", n)
 		}
-		if r.traded(line); t.Failed() { // the grant is alive
+		r.traded(line)
+		if t.Failed() { // the grant is alive
 			t.Error(r.whats(line.Ref))
 		}
 	})

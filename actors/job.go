@@ -68,7 +68,8 @@ const (
 func (a *account) begin(u health.Urgency) error {
 	u.LacksToken = a.wantsEarlyRetry()
 	if j := a.job; j != nil {
-		if j.scheduled = j.scheduled || !u.Urgent; u.Urgent && j.claim == nil {
+		j.scheduled = j.scheduled || !u.Urgent
+		if u.Urgent && j.claim == nil {
 			j.permit.Hurry(u.LacksToken)
 		}
 		return nil
@@ -88,7 +89,8 @@ func (a *account) begin(u health.Urgency) error {
 		return err
 	}
 	a.job = j
-	if a.startSpan(j, u.Urgent); !j.suspended {
+	a.startSpan(j, u.Urgent)
+	if !j.suspended {
 		a.claim(j)
 	}
 	return nil

@@ -57,7 +57,8 @@ type check struct {
 
 // end ends a check that has begun. again is set if the scheduler has to begin it again.
 func (c *check) end(sh *shard, ref model.Ref, again bool) {
-	if c.permit.Release(); c.finished != nil {
+	c.permit.Release()
+	if c.finished != nil {
 		c.finished()
 	}
 	if c.scheduled {
@@ -114,7 +115,8 @@ func (c *check) ask(sh *shard, rec *model.Account) {
 	if c.Failure, _ = errors.AsType[*model.Failure](err); err != nil && c.Failure == nil {
 		c.Failure = &model.Failure{Class: model.Transient, Code: "not_verified", Detail: "the credential could not be opened, or the integration's client"}
 	} else if !rec.Kind.Refreshes() && showsHealth(c.Failure, sh.sys.integration(rec.Integration)) {
-		if v := c.permit.Done(c.Failure, false); err != nil && c.Failure.Code == model.CodeValuesRefused {
+		v := c.permit.Done(c.Failure, false)
+		if err != nil && c.Failure.Code == model.CodeValuesRefused {
 			c.Failure, c.Unproven = v.Failure, v.Unproven
 		}
 	}

@@ -139,7 +139,8 @@ func TestAKeyThatIsEnteredAfterItsExpiryIsListedAsExpiring(t *testing.T) {
 		if a := r.get(in.Ref); a.State != model.StateActive || !a.ExpiresAt.Equal(expiry) || !a.CredentialExpiresAt.Equal(expiry) {
 			t.Errorf("%s, expires at %v, announced for %v", a.State, a.ExpiresAt, a.CredentialExpiresAt)
 		}
-		if time.Sleep(10 * time.Minute); api.answers(200, "{}") != 1 {
+		time.Sleep(10 * time.Minute)
+		if api.answers(200, "{}") != 1 {
 			t.Error("the key was not verified exactly once")
 		}
 	})

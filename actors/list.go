@@ -83,7 +83,9 @@ func (sh *shard) scan(ctx context.Context, q model.Query, rest time.Duration, wa
 		begun, y := time.Now(), sh.yielding()
 		n = 0
 		err := y.Search(q, skip, func(a model.Account) bool {
-			if q.After, n = a.Ref, n+1; wanted(&a) {
+			q.After = a.Ref
+			n++
+			if wanted(&a) {
 				found = append(found, a)
 			}
 			return n < searchBatch

@@ -30,7 +30,8 @@ func (r *rig) logins() (n *atomic.Int32, refuse *atomic.Bool) {
 	n, refuse = new(atomic.Int32), new(atomic.Bool)
 	r.faults.set(func(f *faults) {
 		f.call = func(context.Context) *model.Failure {
-			if n.Add(1); refuse.Load() {
+			n.Add(1)
+			if refuse.Load() {
 				return &model.Failure{Class: model.Terminal, Code: model.ReasonValuesRefused, Status: 401, Sent: true}
 			}
 			return nil

@@ -76,7 +76,8 @@ func change(ref model.Ref, fn func(*account) error) request {
 	return request{ref: ref, apply: func(a *account, r reply) {
 		var rev uint64
 		err := a.retryConflicts(func() error { rev = a.rev; return fn(a) })
-		switch r <- (result{account: a.rec, unwritten: a.rev == rev && (err == nil || !a.exists), err: err}); {
+		r <- result{account: a.rec, unwritten: a.rev == rev && (err == nil || !a.exists), err: err}
+		switch {
 		case err != nil || a.rev == rev:
 		case a.rec.MayRefresh():
 			a.answerServed()

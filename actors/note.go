@@ -27,7 +27,8 @@ func (s *System) NoteHandout(ctx context.Context, ref model.Ref, to model.Handou
 // for each event.
 func (s *System) NoteLinkFailure(ctx context.Context, ref model.Ref, end model.LinkFailure) error {
 	return s.noteOnce(ctx, ref, end, func(d *protocol.Draft) {
-		if d.Line(end.What, end.Reason, ""); end.What == model.WhatLinkFailed { // Where logins are limited, it was one.
+		d.Line(end.What, end.Reason, "")
+		if end.What == model.WhatLinkFailed { // Where logins are limited, it was one.
 			d.After.Logins = model.AddLogin(d.Rec.Logins, d.Integration.Entry.LoginsPerHour, d.Now)
 		}
 	})

@@ -14,7 +14,8 @@ import (
 
 // answered takes the answer to this actor's job, or to that of an actor before it.
 func (a *account) answered(j *job, ans *protocol.Answer) {
-	if j.answer = ans; ans.Attempt == a.claimAttempt {
+	j.answer = ans
+	if ans.Attempt == a.claimAttempt {
 		a.request.Gone, a.request.Unanswerable = time.Now(), gatewayLostRequest(ans.Failure)
 	}
 	a.commitOutcome(j)
@@ -44,7 +45,8 @@ func (a *account) commitOutcome(j *job) {
 	}
 	span := j.traceCommit("commit outcome")
 	err := a.commit(d)
-	if span.End(); err != nil {
+	span.End()
+	if err != nil {
 		if a.load() == nil && errors.Is(err, model.ErrConflict) && a.rev != rev {
 			a.commitOutcome(j) // It decides anew on the record that won.
 		} else {

@@ -49,7 +49,8 @@ func (s *System) ownedShard(ctx context.Context, shard int) (*shard, error) {
 func (s *System) shares() admission.Shares {
 	leaders := make([]string, len(s.shards))
 	for i, sh := range s.shards {
-		if leaders[i] = s.node; !sh.owned() && s.peers != nil {
+		leaders[i] = s.node
+		if !sh.owned() && s.peers != nil {
 			leaders[i] = s.peers.Leader(i)
 		}
 	}

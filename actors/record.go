@@ -65,7 +65,8 @@ func (a *account) apply(rule func(*protocol.Draft)) error {
 // published. After an error the record is read anew before it is used again.
 func (a *account) commit(d *protocol.Draft) error {
 	sys, change := a.sys, &d.Change
-	if change.Ref, change.Expect = a.ref, a.rev; a.exists {
+	change.Ref, change.Expect = a.ref, a.rev
+	if a.exists {
 		change.Before = a.rec
 	}
 	a.past(d).RecordOwnToken()

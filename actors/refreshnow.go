@@ -30,7 +30,8 @@ func (s *System) Refresh(ctx context.Context, ref model.Ref, stale *uint64) (mod
 // refreshNow asks for a newer generation than stale; nil: than the present one.
 func (a *account) refreshNow(w waiter, stale *uint64) {
 	var err error
-	if w.wantsAccount, w.refused = true, stale != nil; w.refused && a.exists && *stale > a.rec.Generation {
+	w.wantsAccount, w.refused = true, stale != nil
+	if w.refused && a.exists && *stale > a.rec.Generation {
 		if a.rec.Restored.Untried() {
 			stale = &a.rec.Generation // It is of after the backup, and the caller wants what comes next.
 		} else {

@@ -71,7 +71,8 @@ func TestATokenIsServedWhileItsReplacementFails(t *testing.T) {
 	for _, trouble := range []string{"paused", "quiet", "down", "hangs"} {
 		bubble(t, func(t *testing.T, r *rig) {
 			ref, first := r.endedByRefresh()
-			if r.copied.Store(trouble == "quiet"); trouble == "paused" {
+			r.copied.Store(trouble == "quiet")
+			if trouble == "paused" {
 				r.ints.edit(func(in *registry.Integration) { in.Pause.At = time.Now() })
 			}
 			r.faults.set(func(f *faults) {

@@ -32,7 +32,8 @@ func (s *System) Reseal(ctx context.Context, present map[string]uint32, pace *ra
 	for _, sh := range s.shards {
 		r := resealing{shard: sh, present: present, pace: pace}
 		err = errors.Join(err, r.accounts(ctx), r.revocations(ctx))
-		if left += r.left; ctx.Err() != nil {
+		left += r.left
+		if ctx.Err() != nil {
 			break
 		}
 	}

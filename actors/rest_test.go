@@ -73,7 +73,8 @@ func TestRestEndsWithOneRefreshAndReadsRarelyWrite(t *testing.T) {
 		r.ints.edit(func(in *registry.Integration) { in.Entry.RestAfter = 24 * time.Minute })
 		ref, commits, first := refs[0], r.countCommits(), r.get(refs[0]).Generation
 		r.token(ref)
-		if synctest.Wait(); commits.Load() != 2 || r.get(ref).Resting {
+		synctest.Wait()
+		if commits.Load() != 2 || r.get(ref).Resting {
 			t.Fatalf("waking took %d writes, want a claim and an outcome: %+v", commits.Load(), r.get(ref))
 		}
 		for range 600 {

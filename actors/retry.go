@@ -79,14 +79,16 @@ func (s *System) incidentOf(rec *model.Account, j *job, f *model.Failure) string
 	in := j.integration
 	switch {
 	case f == nil:
-		if s.incidents.Succeeded(in); !rec.AwaitsRetry() {
+		s.incidents.Succeeded(in)
+		if !rec.AwaitsRetry() {
 			return ""
 		}
 	case f.Class != model.Terminal:
 		return ""
 	case rec.State == model.StateActive && !protocol.MayBeSpent(rec, in):
 		refused := *rec
-		if refused.State, refused.Reason = model.StateNeedsReauth, f.Code; !in.MayRetry(&refused) {
+		refused.State, refused.Reason = model.StateNeedsReauth, f.Code
+		if !in.MayRetry(&refused) {
 			return ""
 		}
 		// A credential that never worked here may have been dead on arrival, unless the client has changed since.

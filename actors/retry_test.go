@@ -69,7 +69,8 @@ func TestAccountsComeBackAfterAMistakenRefusal(t *testing.T) {
 				time.Sleep(c.lasts)
 				end()
 				c.atEnd(r)
-				if time.Sleep(c.within); r.countActive(refs) != len(refs) || asked() > len(refs)+30 {
+				time.Sleep(c.within)
+				if r.countActive(refs) != len(refs) || asked() > len(refs)+30 {
 					t.Errorf("%d of %d accounts are back, after %d refusals", r.countActive(refs), len(refs), asked())
 				}
 				time.Sleep(6 * time.Minute)
@@ -91,10 +92,12 @@ func TestAnAccountThatIsRefusedAloneWaitsForAnOperator(t *testing.T) {
 			}
 			time.Sleep(10 * time.Minute)
 		}
-		if time.Sleep(10 * time.Minute); asked() != 1 {
+		time.Sleep(10 * time.Minute)
+		if asked() != 1 {
 			t.Errorf("%d requests without an operator", asked())
 		}
-		if retry(); asked() != 2 || r.countActive(refs) != 0 {
+		retry()
+		if asked() != 2 || r.countActive(refs) != 0 {
 			t.Errorf("%d requests after one retry", asked())
 		}
 		end()

@@ -16,13 +16,15 @@ func TestRetryEndsThePauseAfterUnrecognisedRefusals(t *testing.T) {
 			t.Fatal(err)
 		}
 		for hours := 0; r.get(ref).Reason != model.ReasonUnrecognised || time.Until(r.get(ref).NextRefreshAt) < time.Minute; hours++ {
-			if time.Sleep(time.Hour); hours == 100 {
+			time.Sleep(time.Hour)
+			if hours == 100 {
 				t.Fatalf("the account is %s", r.get(ref).State)
 			}
 		}
 		end()
 		_, err := r.system.Retry(t.Context(), ref)
-		if time.Sleep(10 * time.Second); err != nil || r.get(ref).State != model.StateActive {
+		time.Sleep(10 * time.Second)
+		if err != nil || r.get(ref).State != model.StateActive {
 			t.Errorf("the account is %s: %v", r.get(ref).State, err)
 		}
 	})

@@ -21,7 +21,8 @@ var (
 
 // watchWaiters keeps a timer while callers wait, for when the first has waited long enough.
 func (a *account) watchWaiters() {
-	switch sh, ref := a.shard, a.ref; {
+	sh, ref := a.shard, a.ref
+	switch {
 	case len(a.waiters) == 0 && a.waiterTimer != nil:
 		a.waiterTimer.Stop()
 		a.waiterTimer = nil

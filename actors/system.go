@@ -269,7 +269,8 @@ func (s *System) Resume(integration string) {
 		s.incidents.Deleted(integration)
 		return
 	}
-	if s.incidents.Changed(in); in.Broken {
+	s.incidents.Changed(in)
+	if in.Broken {
 		s.recovery.note(in) // The end of the mark is no edit.
 		return
 	}

@@ -31,7 +31,8 @@ func (s *System) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 	}
 	if rec != nil && s.integration(rec.Integration).ReplacesWithin(rec, minTTL, now) {
 		s.awaitReplacement(ctx, ref, rec.Generation)
-		if now = time.Now(); s.isClosing(ref.Tenant) {
+		now = time.Now()
+		if s.isClosing(ref.Tenant) {
 			return model.Token{}, model.ErrClosing
 		}
 		rec = sh.peek(ref, now)
@@ -40,7 +41,8 @@ func (s *System) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 		return s.openToken(ctx, rec)
 	}
 	r := s.askForRefresh(ctx, ref, func(a *account, w waiter) {
-		if w.minTTL = minTTL; !a.answer(w) {
+		w.minTTL = minTTL
+		if !a.answer(w) {
 			a.wait(w)
 		}
 	})

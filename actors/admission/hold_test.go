@@ -56,7 +56,8 @@ func TestWhichRefusalsBeginAHold(t *testing.T) {
 					if c.change != nil {
 						c.change(i, a)
 					}
-					if n.try(a, c.cause, refused); n.held() {
+					n.try(a, c.cause, refused)
+					if n.held() {
 						got = i + 1
 					}
 				}
@@ -135,7 +136,8 @@ func TestOnlyTheScheduleLetsACopyGoFirst(t *testing.T) {
 		a, began := due("acme"), time.Now()
 		a.NextRefreshAt = began
 		r := n.enter(a, scheduled)
-		if r.Hurry(false); len(r.decided) == 0 {
+		r.Hurry(false)
+		if len(r.decided) == 0 {
 			t.Error("a caller waits")
 		}
 		r.Release()
@@ -231,7 +233,8 @@ func TestATenantThatRevokesDuringAStartWaitsForAnother(t *testing.T) {
 			large = append(large, n.enter(due("large"), scheduled))
 		}
 		large[0].end(refused)
-		if wait(4 * time.Second); len(large[1].decided) > 0 {
+		wait(4 * time.Second)
+		if len(large[1].decided) > 0 {
 			t.Error("a second grant of the tenant is tried at once")
 		}
 		n.try(due("other"), scheduled, succeeded)
@@ -250,7 +253,8 @@ func TestATenantThatRevokesDuringAStartWaitsForAnother(t *testing.T) {
 // probes offers due accounts as a schedule does, and returns when they were let through.
 func (n *node) probes(during time.Duration, result func(int) *model.Failure) (at []time.Duration) {
 	for began := time.Now(); n.held(); {
-		if wait(n.pause()); time.Since(began) > during {
+		wait(n.pause())
+		if time.Since(began) > during {
 			break
 		}
 		if n.try(due("acme"), scheduled, result(len(at))) {
@@ -354,7 +358,8 @@ func TestANodeThatCannotStoreItsHoldKeepsIt(t *testing.T) {
 			wait(time.Second)
 		}
 		n.noQuorum.Store(false)
-		if wait(2 * time.Second); passed != 3 || !n.held() {
+		wait(2 * time.Second)
+		if passed != 3 || !n.held() {
 			t.Errorf("%d refreshes have passed; stored: %v", passed, n.held())
 		}
 	})

@@ -118,7 +118,8 @@ func (l *lane) setTimer(timer **time.Timer, wait time.Duration) {
 func (l *lane) decide(r *health.Request, why *model.Unavailable) {
 	if p := l.waiting[r]; p != nil {
 		delete(l.waiting, r)
-		if p.refusal = l.asError(why); p.decided != nil {
+		p.refusal = l.asError(why)
+		if p.decided != nil {
 			l.after = append(l.after, p.decided)
 		}
 	}

@@ -59,7 +59,8 @@ func TestCallersOfOneAccountCountAsOne(t *testing.T) {
 	for range 3 {
 		l.Leave(one)
 	}
-	if l.Leave(other); len(l.callersByAccount) != 0 || !l.Join(one) {
+	l.Leave(other)
+	if len(l.callersByAccount) != 0 || !l.Join(one) {
 		t.Errorf("%d accounts are still asked for", len(l.callersByAccount))
 	}
 }

@@ -31,7 +31,8 @@ func (c *Controller) Acquire(p *Permit, r health.Request, decided func()) (waits
 	}
 	*p = Permit{lane: l, request: r}
 	l.do(func(now time.Time) {
-		if l.waiting[&p.request] = p; l.closed != nil {
+		l.waiting[&p.request] = p
+		if l.closed != nil {
 			l.decide(&p.request, l.closed)
 		}
 		l.step(health.Asked{Request: &p.request}, now)
@@ -91,10 +92,12 @@ func (p *Permit) Check() (refusal error) {
 // Hurry says that a caller now waits for the call.
 func (p *Permit) Hurry(lacksToken bool) {
 	p.do(func(l *lane, now time.Time) {
-		if p.request.LacksToken = lacksToken; p.request.Urgent {
+		p.request.LacksToken = lacksToken
+		if p.request.Urgent {
 			return
 		}
-		if p.request.Urgent = true; l.scheduled.remove(p) {
+		p.request.Urgent = true
+		if l.scheduled.remove(p) {
 			p.since = now
 			l.queueForCaller(p, now)
 		}
@@ -126,7 +129,8 @@ func (p *Permit) sample(f *model.Failure) {
 	p.lane.sampling.Lock()
 	defer p.lane.sampling.Unlock()
 	needed := false
-	if p.do(func(l *lane, now time.Time) { needed = l.health.NeedsSamples(f, now) }); needed {
+	p.do(func(l *lane, now time.Time) { needed = l.health.NeedsSamples(f, now) })
+	if needed {
 		p.lane.tell(p.lane.c.Sample(p.request.Integration))
 	}
 }

@@ -59,7 +59,8 @@ func TestTenantsThatHangLeavePlacesToOthers(t *testing.T) {
 			for _, tenant := range slices.Sorted(slices.Values(slices.Repeat(c.hanging, 300))) {
 				taken += len(n.enter(client(tenant), requested).decided)
 			}
-			if wait(time.Second); taken != c.taken {
+			wait(time.Second)
+			if taken != c.taken {
 				t.Errorf("%s: %d places are taken, want %d", name, taken, c.taken)
 			}
 			if err := <-n.enter(client("a"), requested).decided; !errors.Is(err, model.ErrOverloaded) {
@@ -83,7 +84,8 @@ func TestOrderOfPlaces(t *testing.T) {
 			n.limit(`{"concurrency": 1}`)
 			all := map[string]*refresh{}
 			for name := range strings.FieldsSeq(asked) {
-				if all[name] = n.enter(client(name[:1]), health.Urgency{Urgent: strings.HasSuffix(name, "!")}); strings.HasSuffix(name, "?") {
+				all[name] = n.enter(client(name[:1]), health.Urgency{Urgent: strings.HasSuffix(name, "!")})
+				if strings.HasSuffix(name, "?") {
 					all[name].Hurry(false)
 				}
 			}
@@ -128,7 +130,8 @@ func TestACallerThatStopsWaitingKeepsNoPlace(t *testing.T) {
 		if err := n.call(model.WorkRefresh, "a", nil); !errors.Is(err, context.DeadlineExceeded) {
 			t.Fatalf("the second caller gets %v", err)
 		}
-		if first.Release(); n.call(model.WorkRefresh, "a", nil) != nil {
+		first.Release()
+		if n.call(model.WorkRefresh, "a", nil) != nil {
 			t.Error("the third caller gets no place")
 		}
 	})
@@ -198,15 +201,18 @@ func TestQueuedRefreshesWaitForRoomOnTheNode(t *testing.T) {
 			outcomes = append(outcomes, load.CommitOutcome())
 		}
 		stalled.end(succeeded)
-		if wait(time.Second); len(queued.decided)+len(hurried.decided) > 0 {
+		wait(time.Second)
+		if len(queued.decided)+len(hurried.decided) > 0 {
 			t.Fatal("a scheduled refresh begins on a full node")
 		}
-		if hurried.Hurry(false); len(hurried.decided) == 0 {
+		hurried.Hurry(false)
+		if len(hurried.decided) == 0 {
 			t.Fatal("a caller waits for the node")
 		}
 		hurried.end(succeeded)
 		outcomes[0]()
-		if wait(2 * admission.FullPause); len(queued.decided) == 0 {
+		wait(2 * admission.FullPause)
+		if len(queued.decided) == 0 {
 			t.Error("the scheduled refresh still waits although the node has room")
 		}
 	})
@@ -221,7 +227,8 @@ func TestProviderWithLimitsLosesNoTurnOnAFullNode(t *testing.T) {
 				load.CommitOutcome()
 			}
 			first.end(succeeded)
-			if wait(time.Second); len(queued.decided) == 0 {
+			wait(time.Second)
+			if len(queued.decided) == 0 {
 				t.Errorf("%s: the queued refresh waits for the node", limits)
 			}
 		})
@@ -268,11 +275,13 @@ func TestLaneFollowsTheLeadersOfShards(t *testing.T) {
 		n.limit(`{"concurrency": 4}`)
 		n.enter(client("a"), requested)
 		queued := n.enter(client("b"), requested)
-		if n.share = 0.5; hasPlace(queued) {
+		n.share = 0.5
+		if hasPlace(queued) {
 			t.Fatal("the node exceeds its part")
 		}
 		wait(time.Second)
-		if n.pause(); !hasPlace(queued) {
+		n.pause()
+		if !hasPlace(queued) {
 			t.Error("the node has more shards, and still its old part")
 		}
 	})

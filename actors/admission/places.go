@@ -77,7 +77,8 @@ func (l *lane) isWithinShare(tenant string, now time.Time) bool {
 // free. A burst makes no such queue, and a provider with limits of its own may always have one.
 func (l *lane) enqueue(p *Permit, now time.Time) {
 	stands := func(first *Permit) bool { return first != nil && now.Sub(first.since) > standingQueue }
-	switch p.since = now; {
+	p.since = now
+	switch {
 	case l.owed.length+l.urgent.length+l.scheduled.length == 0 && l.isWithinShare(p.tenant(), now) && l.takePlace(p, now):
 	case !p.request.Urgent:
 		l.scheduled.push(p)
@@ -122,7 +123,8 @@ func (l *lane) takeRate(now time.Time) (wait time.Duration) {
 
 // end takes a permit's place or its turn away, and tells the machine why.
 func (l *lane) end(p *Permit, why health.Event, now time.Time) {
-	if p.ended = true; p.placed {
+	p.ended = true
+	if p.placed {
 		l.inFlight--
 		if l.inFlightOf[p.tenant()]--; l.inFlightOf[p.tenant()] == 0 {
 			delete(l.inFlightOf, p.tenant())

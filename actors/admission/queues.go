@@ -41,7 +41,8 @@ func (l *lane) fillPlaces(now time.Time) {
 			return
 		}
 		q.remove(p)
-		if l.sinceCaller++; q == &l.urgent {
+		l.sinceCaller++
+		if q == &l.urgent {
 			l.sinceCaller = 0
 		}
 	}
@@ -151,7 +152,8 @@ func (q *queue) remove(p *Permit) bool {
 		return false
 	}
 	q.length--
-	if q.turns, q.byTenant[tenant] = without(q.turns, tenant), without(q.byTenant[tenant], p); q.first(tenant) == nil {
+	q.turns, q.byTenant[tenant] = without(q.turns, tenant), without(q.byTenant[tenant], p)
+	if q.first(tenant) == nil {
 		delete(q.byTenant, tenant)
 	} else {
 		q.turns = append(q.turns, tenant)

@@ -56,7 +56,8 @@ func TestCallersAndTheScheduleShareAProvidersLimit(t *testing.T) {
 				var callers, refreshes []*refresh
 				for range places {
 					a := overdue("b", -time.Hour, c.callerLeft)
-					if a.Resting, a.Failures = c.resting, c.failures; c.callerDue {
+					a.Resting, a.Failures = c.resting, c.failures
+					if c.callerDue {
 						a.NextRefreshAt = time.Now().Add(-c.late)
 					}
 					callers, refreshes = append(callers, n.enter(a, requested)), append(refreshes, n.enter(overdue("a", c.late, c.left), scheduled))
@@ -91,7 +92,8 @@ func TestQueueOfAStalledProviderIsPacedOnlyWhereThatDoesNoHarm(t *testing.T) {
 		"all planned for one moment": {left: time.Minute},
 	} {
 		onNode(t, func(t *testing.T, n *node) {
-			if n.controller.Policy.Concurrency = 1; c.limits != "" {
+			n.controller.Policy.Concurrency = 1
+			if c.limits != "" {
 				n.limit(c.limits)
 			}
 			stalled := n.enter(client("a"), scheduled)
@@ -104,7 +106,8 @@ func TestQueueOfAStalledProviderIsPacedOnlyWhereThatDoesNoHarm(t *testing.T) {
 			for _, r := range queued {
 				<-r.decided
 				caller := n.enter(overdue("b", time.Minute, time.Second), requested)
-				if r.end(succeeded); finish([]*refresh{caller}) == 0 {
+				r.end(succeeded)
+				if finish([]*refresh{caller}) == 0 {
 					t.Fatalf("%s: a caller waits for the backlog", name)
 				}
 				onTime := n.enter(overdue("c", 0, time.Minute), scheduled)
@@ -141,13 +144,15 @@ func TestLimitAboveWhatTheNodeCanDoDoesNotOverloadIt(t *testing.T) {
 				claims = append(claims, load.Commit(!u.Urgent))
 			}
 			all := n.queueUp(200, u)
-			if wait(time.Second); countPlaced(all) != 32 {
+			wait(time.Second)
+			if countPlaced(all) != 32 {
 				t.Errorf("%+v: %d refreshes begin on a full node, want 32", u, countPlaced(all))
 			}
 			for _, end := range claims {
 				end()
 			}
-			if wait(400 * time.Millisecond); countPlaced(all) != len(all) {
+			wait(400 * time.Millisecond)
+			if countPlaced(all) != len(all) {
 				t.Errorf("%+v: only %d refreshes wait for a slow provider, although the node is idle", u, countPlaced(all))
 			}
 		})
@@ -192,10 +197,12 @@ func TestCallerWhoseTokenExpiredInUseGoesBeforeAJob(t *testing.T) {
 				n.enter(overdue("a", time.Minute, -time.Second), requested).Release()
 				caller := n.enter(overdue("a", time.Minute, -time.Second), u)
 				caller.Hurry(true)
-				if first.end(succeeded); !hasPlace(caller) {
+				first.end(succeeded)
+				if !hasPlace(caller) {
 					t.Fatalf("%+v: the caller waits for a job that %s", u, job)
 				}
-				if caller.end(succeeded); !hasPlace(ofJob) {
+				caller.end(succeeded)
+				if !hasPlace(ofJob) {
 					t.Errorf("%+v: a job that %s does not go on", u, job)
 				}
 			})

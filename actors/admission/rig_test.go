@@ -164,7 +164,8 @@ func (n *node) warm() {
 
 func (n *node) trip() {
 	for i := 0; !n.held(); i++ {
-		if n.try(due(fmt.Sprint(i)), scheduled, refused); i == 100 {
+		n.try(due(fmt.Sprint(i)), scheduled, refused)
+		if i == 100 {
 			n.t.Fatal("no hold begins")
 		}
 	}

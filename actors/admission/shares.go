@@ -21,7 +21,8 @@ func SharesOf(node string, leaders []string) (s Shares) {
 			s.shards = append(s.shards, 0)
 		}
 		last := len(s.shards) - 1
-		if s.shards[last]++; leader == node {
+		s.shards[last]++
+		if leader == node {
 			s.own = last
 		}
 	}

@@ -107,7 +107,8 @@ func (m *Machine) pass(r *Request, now time.Time) {
 			c.probe, r.probes = r, append(r.probes, c)
 		}
 	}
-	if r.passed, r.probesClient = true, m.in.Broken; r.probesClient {
+	r.passed, r.probesClient = true, m.in.Broken
+	if r.probesClient {
 		m.clientProbe = now.Add(m.clientPause(now.Sub(m.in.Since)))
 	}
 	m.emit(Pass{r})
@@ -168,7 +169,8 @@ func (m *Machine) updateCircuits(r *Request, v Verdict, declined bool, now time.
 	case f == nil || f.Class == model.Terminal:
 		m.closeCircuit(m.all.askedUntil)
 		m.freshProbe = time.Time{}
-		if m.all.report.Succeed(now); len(m.parts) > 0 {
+		m.all.report.Succeed(now)
+		if len(m.parts) > 0 {
 			m.closePart(hostOf(r))
 			m.closePart(tenantOf(r))
 		}
@@ -218,7 +220,8 @@ func (m *Machine) fail(e Answered, now time.Time) {
 		now.Sub(m.successes.find(func(s sighting) bool { return m.isUntroubled(s.Tenant) }).at) > successTTL
 	m.count(m.circuitOf(tenantOf(e.Request), now), e, sharedDown, f.RetryAfter == 0, now)
 	if host.Name != "" {
-		if m.count(m.circuitOf(hostOf(e.Request), now), e, down, true, now); host.OutsideProvider {
+		m.count(m.circuitOf(hostOf(e.Request), now), e, down, true, now)
+		if host.OutsideProvider {
 			return
 		}
 		if len(m.failedHosts) < m.policy.BreakerFailures && !slices.Contains(m.failedHosts, host.Name) {
@@ -247,13 +250,15 @@ func (m *Machine) count(c *circuit, e Answered, down, mayOpen bool, now time.Tim
 	c.report.Fail(reasonOf(e.Failure), now)
 	c.doubtful, c.outlasted = c.doubtful || !e.Declined, m.all.report.Worked.After(c.report.FailingSince)
 	if pause := min(e.Failure.RetryAfter, m.policy.MaxRetryAfter); pause > 0 {
-		if c.limited.add(e.Request, now); mayOpen && m.severalCustomers(&c.limited, now) {
+		c.limited.add(e.Request, now)
+		if mayOpen && m.severalCustomers(&c.limited, now) {
 			c.askedUntil = instant.Max(c.askedUntil, now.Add(pause))
 		}
 		return
 	}
 	c.failures++
-	if c.failed.add(e.Request, now); down {
+	c.failed.add(e.Request, now)
+	if down {
 		c.down.add(e.Request, now)
 	}
 	mayOpen = mayOpen && (c.scope == model.ScopeTenant || c.down.severalAccounts || m.severalCustomers(&c.failed, now))

@@ -128,7 +128,8 @@ func TestOneTenantsAccountsShowThatTheProviderIsDown(t *testing.T) {
 		m.Step(answer(m.request(model.Ref{Tenant: "other"}), "ok"), now, 0.5)
 		for i := range 10 {
 			r := m.request(customer(i))
-			if r.Account.Variables = tc.variables; tc.machine {
+			r.Account.Variables = tc.variables
+			if tc.machine {
 				r.Account.Kind = model.KindJWTBearer
 			}
 			m.Step(Answered{Request: r, Failure: &tc.failure}, now, 0.5)
@@ -143,7 +144,8 @@ func TestProbesFindAProviderThatFailsPeriodically(t *testing.T) {
 	for _, period := range []time.Duration{250 * time.Millisecond, time.Second, 2 * time.Second, time.Minute} {
 		m, begin := usual(2), time.Now()
 		for i, now := 0, begin; now.Sub(begin)%period < period/2; i++ { // It fails in the first half.
-			if m.Step(answer(m.request(customer(i)), "503"), now, rand.Float64()); i == 200 {
+			m.Step(answer(m.request(customer(i)), "503"), now, rand.Float64())
+			if i == 200 {
 				t.Fatalf("with a period of %v, all probes fail", period)
 			}
 			now = instant.Max(now, m.all.openUntil)

@@ -99,7 +99,8 @@ func (e *evidence) succeed(r *Request, now time.Time) {
 		e.falseMarkAt = now
 	}
 	e.successes.add(r, now)
-	if e.refused, e.markedAt = (crowd{}), (time.Time{}); len(e.refusedAt) > 0 {
+	e.refused, e.markedAt = crowd{}, time.Time{}
+	if len(e.refusedAt) > 0 {
 		delete(e.refusedAt, fmt.Sprint(r.Account.Variables))
 	}
 }

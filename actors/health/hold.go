@@ -52,7 +52,8 @@ type gate struct {
 
 // enter decides on a request, or queues it.
 func (g *gate) enter(t *Request, now time.Time) {
-	if t.ticket = ticketOf(t); t.guarded {
+	t.ticket = ticketOf(t)
+	if t.guarded {
 		g.restartIfInterrupted(&t.ticket, now)
 		t.missed, t.guarded = t.isDue(g.started.Add(-interruption)), !g.held() || g.stops(t.ticket)
 	}
@@ -62,7 +63,9 @@ func (g *gate) enter(t *Request, now time.Time) {
 	case !t.guarded, !g.held() && g.passesAtOnce(t, now), g.m.circuitRefusal(t, now) != nil:
 		g.m.pass(t, now)
 	default:
-		if t.queued, g.queue = true, append(g.queue, t); g.held() || g.hasRoom() {
+		t.queued = true
+		g.queue = append(g.queue, t)
+		if g.held() || g.hasRoom() {
 			g.advance(now)
 		}
 	}
@@ -88,7 +91,8 @@ func (g *gate) restartIfInterrupted(c *ticket, now time.Time) {
 	if !c.isDue(now.Add(-interruption)) || now.Sub(g.answered) <= interruption {
 		return
 	}
-	if g.since = now.Round(0); g.score.successes > 0 && !g.score.tripped() {
+	g.since = now.Round(0)
+	if g.score.successes > 0 && !g.score.tripped() {
 		g.restart()
 		g.inFlight = nil // Refreshes that hang could fill the smaller window.
 	}
@@ -243,7 +247,8 @@ func (g *gate) first(now time.Time) *Request {
 	for _, t := range g.queue {
 		switch w, at := g.worthOf(t, now), g.notBefore(t); {
 		case at.After(now):
-			if laterWorth = max(laterWorth, w); wake.IsZero() || at.Before(wake) {
+			laterWorth = max(laterWorth, w)
+			if wake.IsZero() || at.Before(wake) {
 				wake = at
 			}
 		case best == nil || w > bestWorth || w == bestWorth && dueBefore(t, best):
@@ -297,7 +302,8 @@ func (g *gate) learn(t *Request, r result, now time.Time) {
 	case r == succeeded:
 		g.score.succeed(t.Account.Tenant, g.isProof(t, now))
 	case r == refused && g.isEvidence(t, now):
-		if g.refused, g.score.oneTenant = now, t.proven && t.Verdict.OnlyTenant; g.counts(t, now) {
+		g.refused, g.score.oneTenant = now, t.proven && t.Verdict.OnlyTenant
+		if g.counts(t, now) {
 			g.score.refuse()
 		}
 		g.score.remember(t.Account.Tenant)
@@ -312,7 +318,8 @@ func (g *gate) change(next func(registry.Hold, time.Time) registry.Hold, probe *
 
 func (g *gate) written(e HoldWritten, now time.Time) {
 	if e.exclusive {
-		if g.writing, g.chooseAt = false, (time.Time{}); !e.Changed {
+		g.writing, g.chooseAt = false, time.Time{}
+		if !e.Changed {
 			g.writeAt = now.Add(writePause)
 		} else if e.probe != nil && e.probe.queued {
 			e.probe.probeOf = g.m.in.Hold.Since

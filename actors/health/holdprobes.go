@@ -49,7 +49,8 @@ func begin(h, seen registry.Hold, now time.Time) registry.Hold {
 	if h != seen {
 		return h
 	}
-	if h.Probes++; now.Sub(h.EndedAt) > relapseTime {
+	h.Probes++
+	if now.Sub(h.EndedAt) > relapseTime {
 		h.Probes = 0
 	}
 	h.Since, h.Successes, h.NextProbe = now, 0, now.Add(pauseAfter(h.Probes))

@@ -32,8 +32,10 @@ func (m *Machine) Fails(now time.Time) bool {
 // Report returns the widest current failure, or else the last success. It leaves out what one customer can
 // have caused, such as the outage of their own host. known is false if there was no request lately.
 func (m *Machine) Report(now time.Time) (p model.ProviderHealth, known bool) {
-	if p.Worked = m.all.report.Worked; m.Fails(now) {
-		if p = m.all.report; m.all.failed.tenants() == 1 && m.all.limited.tenants() == 0 {
+	p.Worked = m.all.report.Worked
+	if m.Fails(now) {
+		p = m.all.report
+		if m.all.failed.tenants() == 1 && m.all.limited.tenants() == 0 {
 			p.OnlyTenantSeen = m.all.failed.last().Tenant
 		}
 		if tenant := m.all.down.last().Tenant; !m.isShared(&m.all, now) && m.servesOthers(tenant, now) {

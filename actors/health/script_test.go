@@ -94,20 +94,23 @@ func (s *story) play(t *testing.T, verb string, args []string) {
 	case "ask", "try":
 		r, caller := s.request(refOf(args[0])), slices.Contains(args, "caller")
 		r.Work, r.Urgent, r.LacksToken, s.requests[args[0]] = model.WorkRefresh, caller, caller, r
-		if a := r.Account; s.rotating {
+		a := r.Account
+		if s.rotating {
 			a.State, a.RefreshToken, a.LastRefreshAt, a.NextRefreshAt = model.StateActive, model.Sealed{1}, s.now.Add(-24*time.Hour), s.now.Add(-10*time.Second)
 		}
 		if verb == "try" {
 			s.silent = r
 		}
-		if s.step(Asked{r}); r.queued {
+		s.step(Asked{r})
+		if r.queued {
 			s.say("%s queues", args[0])
 		} else if verb == "try" && r.passed {
 			s.play(t, "end", args)
 		}
 	case "end":
 		r := s.requests[args[0]]
-		if s.step(answer(r, args[1])); r.Verdict.Failure != results[args[1]] {
+		s.step(answer(r, args[1]))
+		if r.Verdict.Failure != results[args[1]] {
 			s.say("%s counts as %s (proven: %v)", args[0], r.Verdict.Failure.Class, !r.Verdict.Unproven)
 		}
 	case "wait":

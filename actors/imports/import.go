@@ -187,7 +187,8 @@ func (im *Import) tell(repeated bool) {
 	line := im.Line(model.WhatImported, im.previousKind, im.change)
 	switch {
 	case !im.Exists:
-		if line.What = model.WhatCreated; !im.What.Exported.Inactive() {
+		line.What = model.WhatCreated
+		if !im.What.Exported.Inactive() {
 			im.Event(model.EventCreated)
 		}
 	case im.Rec.State != model.StateActive:

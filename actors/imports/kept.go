@@ -46,7 +46,8 @@ func (im *Import) mayBeRotating() bool {
 func (im *Import) importDuringRefresh() {
 	const detail = "no refresh token came, and the one in hand is being used: the account keeps its credentials"
 	im.copyImportMetadata()
-	switch im.After.UpdatedAt = im.Now; {
+	im.After.UpdatedAt = im.Now
+	switch {
 	case im.Reactivate(detail):
 		im.After.Failures, im.After.Refusals, im.After.RefusedSince = 0, 0, time.Time{}
 		im.PlanAt(&im.After, im.Now)

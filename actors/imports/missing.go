@@ -49,7 +49,8 @@ func (im *Import) fillMissing() error {
 		return nil
 	}
 	if len(im.What.Scopes) == 0 {
-		if im.What.Scopes = rec.Scopes; rec.Kind.HasReusableCredential() && len(rec.RequestedScopes) > 0 {
+		im.What.Scopes = rec.Scopes
+		if rec.Kind.HasReusableCredential() && len(rec.RequestedScopes) > 0 {
 			im.What.Scopes = rec.RequestedScopes
 		}
 	}

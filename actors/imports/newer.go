@@ -161,7 +161,8 @@ func (im *Import) updateMetadata() (model.ImportResult, error) {
 	if SameDescription(after, rec) && maps.Equal(after.Facts, rec.Facts) && maps.Equal(after.Variables, rec.Variables) && slices.Equal(after.RequestedScopes, rec.RequestedScopes) && slices.Equal(after.Scopes, rec.Scopes) && after.ExpiresAt.Equal(rec.ExpiresAt) {
 		return model.ImportUnchanged, nil
 	}
-	if after.UpdatedAt = im.Now; !after.ExpiresAt.Equal(rec.ExpiresAt) {
+	after.UpdatedAt = im.Now
+	if !after.ExpiresAt.Equal(rec.ExpiresAt) {
 		im.Plan(after)
 	}
 	im.Line(model.WhatImported, "", "the account keeps its credentials, which are the same")

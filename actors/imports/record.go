@@ -65,7 +65,8 @@ func (im *Import) makeRecord() error {
 	}
 	im.Authorised = im.What.Reauthorise
 	// An import cannot carry an expiry in the past, so only a check tells an expired key from one that never expires.
-	if im.Plan(after); entered && after.ExpiresAt.IsZero() && im.Integration.Entry.CredentialExpiresField != "" {
+	im.Plan(after)
+	if entered && after.ExpiresAt.IsZero() && im.Integration.Entry.CredentialExpiresField != "" {
 		im.PlanAt(after, now)
 	}
 	return nil

@@ -120,7 +120,8 @@ func (im *Import) keepCredentials(was tokenStatus) {
 		reason, detail = "", "the same refresh token was imported before; it is tried again now"
 	case tokenNew, tokenSpent:
 	}
-	if im.Line(model.WhatImported, reason, detail); after.State == model.StateDisconnected {
+	im.Line(model.WhatImported, reason, detail)
+	if after.State == model.StateDisconnected {
 		after.Revoke = ""
 		im.NeedsReauth(model.ReasonNoRefreshToken, "the import brought no token that can be used", "")
 	}

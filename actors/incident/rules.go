@@ -130,7 +130,9 @@ func probe(i registry.Incident, v view, now time.Time) registry.Incident {
 	if !i.Open() || isExhausted(i, now) || now.Before(nextProbe(i)) && !news && !clockWasAhead {
 		return i
 	}
-	if i.Probes, i.ProbedAt = i.Probes+1, now; v.othersWork(i) {
+	i.Probes++
+	i.ProbedAt = now
+	if v.othersWork(i) {
 		i.Confirmations++
 	}
 	return i

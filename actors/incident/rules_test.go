@@ -16,7 +16,8 @@ func play(script string) *registry.Integration {
 	in, nodes, now := &registry.Integration{AcceptedAt: start}, map[byte]*view{'1': {}, '2': {}}, start
 	for word := range strings.FieldsSeq(script) {
 		now = now.Add(time.Second)
-		switch v := nodes[word[0]]; {
+		v := nodes[word[0]]
+		switch {
 		case word == "edit":
 			in.AcceptedAt, in.ClientEdit = time.Time{}, registry.ClientEdit{At: now, Fields: "client_id"}
 		case word[1] == '+':

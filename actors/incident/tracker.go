@@ -71,7 +71,8 @@ func (t *Tracker) update(id string, fn func(*watch) (work bool)) *watch {
 		t.watches[id] = w
 	}
 	if fn(w) && t.ctx.Err() == nil {
-		if w.woken = true; !w.runs {
+		w.woken = true
+		if !w.runs {
 			w.runs = true
 			t.running.Go(w.run)
 		}
@@ -129,7 +130,8 @@ const maxCandidates = 32
 
 // addCandidate is called with the lock held.
 func (w *watch) addCandidate(ref model.Ref, first bool) {
-	if w.candidates = slices.DeleteFunc(w.candidates, func(other model.Ref) bool { return other == ref }); first {
+	w.candidates = slices.DeleteFunc(w.candidates, func(other model.Ref) bool { return other == ref })
+	if first {
 		w.candidates = slices.Insert(w.candidates, 0, ref)
 	} else {
 		w.candidates = append(w.candidates, ref)

@@ -93,7 +93,8 @@ func (w *watch) step(work pending, v view, revived time.Time) (open bool, err er
 	})
 	in, ok := w.store.Integration(w.id)
 	if !ok || !in.Incident.Open() {
-		if w.seen = nil; ok && work.search && mayOweRetries(in.Incident, time.Now()) {
+		w.seen = nil
+		if ok && work.search && mayOweRetries(in.Incident, time.Now()) {
 			if !w.accounts.MayAsk(in) {
 				return false, errPaused
 			}
@@ -230,7 +231,8 @@ func (w *watch) change(timeout time.Duration, next func(*registry.Integration) r
 }
 
 func (w *watch) logChange(before, after registry.Incident) {
-	switch log := w.log.With("integration", w.id, "incident", after.ID); {
+	log := w.log.With("integration", w.id, "incident", after.ID)
+	switch {
 	case after.ID != before.ID:
 		log.Warn("an incident has opened: the provider's refusals may be a mistake, so a few refused accounts are tried again; see grantd status", "reason", after.Code)
 	case !after.RecoveredAt.Equal(before.RecoveredAt):

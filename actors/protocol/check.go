@@ -76,7 +76,8 @@ func (d *Draft) SettleCheck(c Check) {
 func (d *Draft) learnIdentity(told model.Verified) {
 	a := &d.After
 	now := model.Import{Ref: a.Ref, Integration: a.Integration}
-	if now.Identify(told.Subject, told.Aliases); len(now.Subject) == 0 {
+	now.Identify(told.Subject, told.Aliases)
+	if len(now.Subject) == 0 {
 		return
 	}
 	known := func(name []byte) bool { return bytes.Equal(name, a.Subject) }

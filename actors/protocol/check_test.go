@@ -111,11 +111,13 @@ func TestTheEndOfACredentialIsAnnouncedOnce(t *testing.T) {
 			continue
 		}
 		RecordExpiry(&s.After, rec.ExpiresAt.Add(time.Second))
-		if s.AnnounceExpiry(); len(s.Events) != 1 {
+		s.AnnounceExpiry()
+		if len(s.Events) != 1 {
 			t.Errorf("%s: a second that the provider counts differently is another end", name)
 		}
 		RecordExpiry(&s.After, at.Add(10*day))
-		if s.AnnounceExpiry(); len(s.Events) != 2 {
+		s.AnnounceExpiry()
+		if len(s.Events) != 2 {
 			t.Errorf("%s: another end is not announced", name)
 		}
 	}

@@ -17,7 +17,8 @@ func (d *Draft) Disconnect(revoke model.Revoke) {
 	a.Observed, a.AdoptedAt, a.HandedBackAt = false, time.Time{}, time.Time{}
 	a.ExpiresAt, a.RefreshExpiresAt = time.Time{}, time.Time{}
 	d.Event(model.EventDisconnected)
-	switch d.Line(model.WhatDisconnected, "", ""); {
+	d.Line(model.WhatDisconnected, "", "")
+	switch {
 	case !a.Kind.Refreshes(): // An API key or a password is no grant.
 	case !holdsTokens(d.Rec):
 		d.Line(model.WhatRevocationSkipped, model.ReasonNoTokens, "there was no token to revoke")

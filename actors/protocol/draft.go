@@ -26,7 +26,8 @@ type Draft struct {
 // NewDraft returns a draft that changes nothing yet.
 func NewDraft(rec *model.Account, p schedule.Planner, node string) *Draft {
 	d := &Draft{Planner: p, Rec: rec, Node: node}
-	if d.After = *rec; rec.Claim != nil {
+	d.After = *rec
+	if rec.Claim != nil {
 		d.Attempt = rec.Claim.Attempt
 	}
 	return d
@@ -57,7 +58,8 @@ func (d *Draft) Event(t model.EventType) *model.Event {
 func (d *Draft) NeedsReauth(reason, detail, providerMessage string) {
 	d.After.State, d.After.Reason, d.After.UpdatedAt = model.StateNeedsReauth, reason, d.Now
 	d.Plan(&d.After)
-	if d.Line(model.WhatNeedsReauth, reason, detail); d.Rec.State != model.StateNeedsReauth {
+	d.Line(model.WhatNeedsReauth, reason, detail)
+	if d.Rec.State != model.StateNeedsReauth {
 		d.Event(model.EventAuthError).ProviderMessage = providerMessage
 	}
 }

@@ -13,7 +13,8 @@ import (
 // Adopt tells the other system to stop or, with refresh, has grantd begin.
 func (d *Draft) Adopt(refresh bool, others *schedule.FirstRefreshes) {
 	a := &d.After
-	if a.UpdatedAt = d.Now; a.AdoptedAt.IsZero() {
+	a.UpdatedAt = d.Now
+	if a.AdoptedAt.IsZero() {
 		a.AdoptedAt = d.Now
 		d.Line(model.WhatAdopting, "", "the system that refreshes the account was told to stop")
 		d.Event(model.EventAdopted)

@@ -34,7 +34,8 @@ type settlement struct {
 // returns false if the answer belongs to a claim that the record does not hold any more, and so changes nothing.
 func (d *Draft) Settle(ans *Answer, c Circumstances) bool {
 	s, rec := &settlement{d, c}, d.Rec
-	if d.Attempt = ans.Attempt; HoldsNextRefreshToken(rec, ans) {
+	d.Attempt = ans.Attempt
+	if HoldsNextRefreshToken(rec, ans) {
 		s.takeNextRefreshToken(ans)
 		s.stayRestored(ans)
 		return true
@@ -43,7 +44,8 @@ func (d *Draft) Settle(ans *Answer, c Circumstances) bool {
 	if !late && (rec.Claim == nil || rec.Claim.Attempt != ans.Attempt) {
 		return false
 	}
-	if s.After.Claim, s.After.UpdatedAt = nil, s.Now; rec.Claim.Generation != rec.Generation || !rec.MayRefresh() {
+	s.After.Claim, s.After.UpdatedAt = nil, s.Now
+	if rec.Claim.Generation != rec.Generation || !rec.MayRefresh() {
 		s.Plan(&s.After)
 		s.Line(model.WhatAnswerDiscarded, "superseded", "the credential was replaced while the refresh was under way")
 		return true
@@ -62,7 +64,10 @@ func (d *Draft) Settle(ans *Answer, c Circumstances) bool {
 	}
 	if ans.Failure != nil {
 		s.fail(rec, ans)
-	} else if s.succeed(rec, ans); rec.Claim.FromBackup() {
+		return true
+	}
+	s.succeed(rec, ans)
+	if rec.Claim.FromBackup() {
 		s.stayRestored(ans)
 	}
 	return true
@@ -237,7 +242,8 @@ func (s *settlement) failTerminally(rec *model.Account, f *model.Failure) {
 		explained.Detail = strings.TrimPrefix(f.Detail+"; "+invalidGrantCauses, "; ")
 		f = &explained
 	}
-	if s.After.RefusedSince = rec.Claim.At; rec.State != model.StateActive {
+	s.After.RefusedSince = rec.Claim.At
+	if rec.State != model.StateActive {
 		s.stayRefused(reason, f)
 		return
 	}

@@ -73,7 +73,8 @@ func TestBacklogIsPacedOnlyWhileTokensHaveTimeLeft(t *testing.T) {
 				if late > before+minRefreshStep || late >= slack && at.After(start) {
 					t.Fatalf("%s: entry %d is held back until it is %v late", name, i, late)
 				}
-				if before = min(before, late); late > 0 {
+				before = min(before, late)
+				if late > 0 {
 					caughtUp = at.Sub(start)
 				}
 			}

@@ -65,7 +65,8 @@ func (p *Planner) Next(a *model.Account) Task {
 		return Task{model.WorkRefresh, instant.Max(entry, p.Now.Add(p.Policy.AfterGivingUp(1, p.Draw))), model.CauseBackoff}
 	}
 	task := p.EarliestRefresh(a)
-	switch task.At = instant.Max(task.At, entry); {
+	task.At = instant.Max(task.At, entry)
+	switch {
 	case !a.LacksRefreshToken():
 	case a.CanServe(0, p.Now) && !a.RefusedSince.IsZero():
 		task.Work = model.WorkCheck

@@ -56,7 +56,8 @@ func TestAPauseOfItsTenantLengthensAnAccountsBackoffInProportion(t *testing.T) {
 	for failedAgo, want := range map[time.Duration]time.Duration{time.Second: 6 * time.Second, 40 * time.Second: 11 * time.Second, time.Hour: 61 * time.Second} {
 		a := model.Account{Failures: 1, UpdatedAt: t0.Add(-failedAgo)}
 		p := Planner{Policy: new(policy.Policy{}.WithDefaults()), Integration: &registry.Integration{}, Now: t0, Draw: 1}
-		if p.PlanAfterPause(&a, time.Second); p.EarliestRefresh(&a).At.Sub(t0) != want {
+		p.PlanAfterPause(&a, time.Second)
+		if p.EarliestRefresh(&a).At.Sub(t0) != want {
 			t.Errorf("%v after its failure, callers wait for %v", failedAgo, a.NextRefreshAt.Sub(t0))
 		}
 	}

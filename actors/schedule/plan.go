@@ -29,7 +29,8 @@ const MinRefreshGap = 500 * time.Millisecond
 // PlanAfterSuccess follows a refresh that has brought a token. Nothing else puts an account to rest.
 func (p *Planner) PlanAfterSuccess(a *model.Account, awaited bool) {
 	unused := p.Now.Sub(a.UsedUntil) >= p.restAfter()
-	if p.Plan(a); awaited || unused && p.UseInDoubt || a.UsedUntil.IsZero() || p.restAfter() == 0 {
+	p.Plan(a)
+	if awaited || unused && p.UseInDoubt || a.UsedUntil.IsZero() || p.restAfter() == 0 {
 		p.PlanAfterUse(a)
 	} else if at := p.usual(a, unused); at.After(a.NextRefreshAt) {
 		a.NextRefreshAt, a.Resting = at, true
@@ -45,7 +46,8 @@ func (p *Planner) PlanAfterUse(a *model.Account) {
 	if a.Resting && a.Claim == nil && a.Failures == 0 {
 		a.NextRefreshAt = instant.Sooner(a.NextRefreshAt, instant.Max(p.usual(a, false), p.Integration.ReplacesAt(a)))
 	}
-	if a.UsedUntil, a.Resting = (time.Time{}), false; p.restAfter() > 0 && !a.ExpiresAt.IsZero() {
+	a.UsedUntil, a.Resting = time.Time{}, false
+	if p.restAfter() > 0 && !a.ExpiresAt.IsZero() {
 		a.UsedUntil = instant.Max(a.ExpiresAt, p.Now.Add(p.restAfter()/4))
 	}
 }
@@ -108,7 +110,8 @@ func (p *Planner) PlanAfterFailure(a *model.Account, f *model.Failure, unproven,
 	case f.Class == model.Misconfigured: // The integration waits, and its accounts go on at once when it is mended.
 		wait = p.Policy.AfterFailure(1, p.Draw)
 	case f.Class == model.Unrecognised:
-		if wait = p.Policy.AfterRefusal(a.Refusals, p.Draw); unproven && a.Kind == model.KindOAuth2 { // It is a probe once its token has expired.
+		wait = p.Policy.AfterRefusal(a.Refusals, p.Draw)
+		if unproven && a.Kind == model.KindOAuth2 { // It is a probe once its token has expired.
 			wait = policy.ProbePause(p.Now.Sub(a.RefusedSince), max(20*p.Policy.BackoffMin, a.ExpiresAt.Sub(p.Now)), wait)
 		}
 	}
@@ -143,9 +146,13 @@ const ConfirmationGap = time.Minute
 // PlanAfterCheck follows a check, whose failure f may be nil.
 func (p *Planner) PlanAfterCheck(a *model.Account, when Recheck, f *model.Failure) {
 	waits := [...]time.Duration{Daily: p.aboutDaily(), InHalfDay: p.Policy.VerifyEvery / 2, InMinutes: 5*time.Minute + p.drawn(5*time.Minute), Soonest: ConfirmationGap}
-	if at := p.notBeforeRetryAfter(waits[when], f); !a.Kind.Refreshes() {
+	at := p.notBeforeRetryAfter(waits[when], f)
+	if !a.Kind.Refreshes() {
 		a.NextRefreshAt = p.nextCheck(a, at)
-	} else if p.Plan(a); !a.RefusedSince.IsZero() { // Access tokens are not checked daily.
+		return
+	}
+	p.Plan(a)
+	if !a.RefusedSince.IsZero() { // Access tokens are not checked daily.
 		a.NextRefreshAt = instant.Sooner(a.NextRefreshAt, at)
 	}
 }

@@ -59,7 +59,8 @@ func TestWhatKeepsAnAccountFromResting(t *testing.T) {
 		change(p, a)
 		p.Plan(a)
 		awake, want := a.NextRefreshAt, name == "nothing"
-		if p.PlanAfterSuccess(a, false); a.Resting != want || a.NextRefreshAt.Equal(awake) == want {
+		p.PlanAfterSuccess(a, false)
+		if a.Resting != want || a.NextRefreshAt.Equal(awake) == want {
 			t.Errorf("%s: resting is %v, and the entry has moved by %v", name, a.Resting, a.NextRefreshAt.Sub(awake))
 		}
 	}
@@ -71,7 +72,8 @@ func TestUseEndsARestWithoutEndingTheCallersToken(t *testing.T) {
 		p.Integration.Entry.RefreshEndsAccessToken = ends
 		p.PlanAfterSuccess(a, false)
 		told := p.Integration.ReplacesAt(a)
-		if p.PlanAfterUse(a); a.UseIsNews(t0) || a.NextRefreshAt.After(a.ExpiresAt) || a.NextRefreshAt.Before(told) {
+		p.PlanAfterUse(a)
+		if a.UseIsNews(t0) || a.NextRefreshAt.After(a.ExpiresAt) || a.NextRefreshAt.Before(told) {
 			t.Errorf("the caller was told %v, and the record is %+v", told, a)
 		}
 	}
@@ -81,7 +83,8 @@ func TestUseOfARestingAccountKeepsItsBackoff(t *testing.T) {
 	p, a := unusedAccount()
 	end := t0.Add(2 * time.Hour)
 	a.Resting, a.Failures, a.NextRefreshAt = true, 1, end
-	if p.PlanAfterUse(a); a.Resting || !a.NextRefreshAt.Equal(end) {
+	p.PlanAfterUse(a)
+	if a.Resting || !a.NextRefreshAt.Equal(end) {
 		t.Errorf("the record is %+v", a)
 	}
 }
