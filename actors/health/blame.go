@@ -38,19 +38,25 @@ const (
 
 func doubtOf(in *registry.Integration, a *model.Account, f *model.Failure) doubt {
 	ours, host := in.Entry.SendsOperatorValue(), in.Entry.HostOf(a.Variables)
+	mayConcernOthers := isWitness(a) && (ours || !host.OutsideProvider)
+	valuesRefused := f.Code == model.CodeValuesRefused
+	activeKey := !a.Kind.Refreshes() && a.State == model.StateActive
+	keyAtSharedHost := activeKey && host.Name == ""
 	switch {
 	case f.Class == model.Misconfigured:
 		return ofClient
-	case f.Class == model.Unrecognised && isWitness(a) && (ours || !host.OutsideProvider):
+	case f.Class == model.Unrecognised && mayConcernOthers:
 		return unexplained
 	case f.Class != model.Terminal:
-	case f.Code == model.CodeValuesRefused && !ours && !a.Kind.Refreshes() && a.State == model.StateActive && host.Name == "":
+		return noDoubt
+	case valuesRefused && keyAtSharedHost && !ours:
 		return ofKey
 	case f.Sent && a.Kind == model.KindJWTBearer && !neverHadToken(a): // RFC 7523 has invalid_grant for a wrong signature too.
 		return ofSecret
 	case in.Entry.SendsPassword() && len(in.Entry.MisconfiguredErrors) > 0:
 		// The provider has other words for the operator's secret, and may lock the password.
-	case f.Sent && f.Code == model.CodeValuesRefused && ours:
+		return noDoubt
+	case f.Sent && valuesRefused && ours:
 		return ofSecret
 	}
 	return noDoubt
@@ -78,86 +84,161 @@ func (m *Machine) judge(r *Request, f *model.Failure, now time.Time) (v Verdict)
 	in := r.Integration
 	if f == nil {
 		m.succeed(r, now)
-		if r.Work == model.WorkRefresh && (in.Broken || in.AcceptedAt.IsZero()) || r.Work == model.WorkCheck && in.Broken {
+		provedByRefresh := r.Work == model.WorkRefresh && (in.Broken || in.AcceptedAt.IsZero())
+		provedByCheck := r.Work == model.WorkCheck && in.Broken
+		if provedByRefresh || provedByCheck {
 			m.emit(MarkAccepted{in})
 		}
 		return v
 	}
-	if v = m.blame(r, f, now); v.Failure.Class == model.Misconfigured && !in.Broken {
+	v = m.blame(r, f, now)
+	if v.Failure.Class == model.Misconfigured && !in.Broken {
 		m.emit(MarkBroken{in, f.Code})
 	}
 	v.OnlyTenant = !m.servesOthers(r.Account.Tenant, now)
 	return v
 }
 
+// blame returns the verdict on a failure. A refusal that may concern others becomes evidence, and may have
+// another customer's account tried.
 func (m *Machine) blame(r *Request, f *model.Failure, now time.Time) Verdict {
-	a, v, kind := r.Account, Verdict{Failure: f}, doubtOf(r.Integration, r.Account, f)
-	alone := (a.Failures > 0 || !a.Kind.Refreshes()) && m.othersWorkedSince(a, a.RefusedSince, now)
-	if c := m.parts[tenantOf(r)]; kind == ofClient && c != nil && c.isCurrent(now) { // The client is refused for whole tenants.
-		alone = alone || m.othersWorkedSince(a, c.report.FailingSince, now)
+	var v Verdict
+	kind := doubtOf(r.Integration, r.Account, f)
+	switch kind {
+	case noDoubt:
+		return Verdict{Failure: f}
+	case ofKey:
+		return m.blameKey(r, f, now)
+	case ofClient:
+		v = m.blameClient(r, f, now)
+	case ofSecret:
+		v = m.blameSecret(r, f, now)
+	case unexplained:
+		v = m.blameUnexplained(r, f, now)
 	}
-	if kind == noDoubt || kind == ofKey && (alone || !a.ExpiresAt.IsZero() && !a.ExpiresAt.After(now)) {
-		return v
-	}
-	first, everybody := m.refused.tenants() == 0, false
-	if isWitness(a) {
-		m.dropSample(a.Tenant)
-	}
-	if isWitness(a) && !alone {
-		m.refused.add(r, now)
-		everybody = m.severalCustomers(&m.refused, now) && !m.mayWork(now)
-	}
-	neighbours := kind != ofClient && m.refusedWithNeighbours(r, now)
-	switch {
-	case kind == ofClient:
-		v = m.blameClient(r, f, everybody, now)
-	case kind == ofKey && m.refusesOtherKeys(a.Tenant, now):
-		v = Verdict{Failure: reclassify(f, model.Unrecognised, ""), Unproven: true, refusesKeys: true}
-	case kind == ofKey && now.Sub(a.RefusedSince) < 2*time.Minute: // A comparison that has brought nothing is repeated.
-		v.Unproven = len(m.samples) > 0
-	case kind == ofKey: // An old refusal may have been excused by others that a new leader has not seen yet.
-		v.Unproven = first
-	case kind == ofSecret && alone && m.isLastTry(r):
-	case kind == ofSecret && (alone || !isWitness(a)):
-		v.Failure = reclassify(f, model.Unrecognised, "")
-	case alone:
-		v.Unproven = neighbours || !m.othersWorkedSince(a, a.UpdatedAt, now)
-	case r.Integration.Broken || everybody && m.mayMark(r, now):
-		v = Verdict{Failure: reclassify(f, model.Misconfigured, "several customers are refused, and no refresh succeeds: "), Unproven: true}
-	default:
-		v = Verdict{Failure: reclassify(f, model.Unrecognised, ""), Unproven: kind == unexplained || m.refused.tenants() > 1 || m.mayWork(now)}
-	}
-	if kind == ofKey || isWitness(a) && v.Failure.Class == model.Unrecognised {
-		m.compare(a, kind, now)
+	if isWitness(r.Account) && v.Failure.Class == model.Unrecognised {
+		m.compare(r.Account, kind, now)
 	}
 	return v
+}
+
+// isRefusedAlone reports whether another account has worked since this one was first refused.
+func (m *Machine) isRefusedAlone(a *model.Account, now time.Time) bool {
+	return (a.Failures > 0 || !a.Kind.Refreshes()) && m.othersWorkedSince(a, a.RefusedSince, now)
+}
+
+// tenantFailsAlone reports whether another account has worked since the request's tenant began to fail.
+func (m *Machine) tenantFailsAlone(r *Request, now time.Time) bool {
+	c := m.parts[tenantOf(r)]
+	return c != nil && c.isCurrent(now) && m.othersWorkedSince(r.Account, c.report.FailingSince, now)
+}
+
+// noteRefusal adds a refusal to the evidence, and reports whether it shows that everybody is refused.
+func (m *Machine) noteRefusal(r *Request, alone bool, now time.Time) (everybody bool) {
+	if !isWitness(r.Account) {
+		return false
+	}
+	m.dropSample(r.Account.Tenant)
+	if alone {
+		return false
+	}
+	m.refused.add(r, now)
+	return m.severalCustomers(&m.refused, now) && !m.mayWork(now)
+}
+
+// blameKey takes the provider's word that a customer's key is wrong, unless other tenants' keys are refused too.
+func (m *Machine) blameKey(r *Request, f *model.Failure, now time.Time) Verdict {
+	a, v := r.Account, Verdict{Failure: f}
+	expired := !a.ExpiresAt.IsZero() && !a.ExpiresAt.After(now)
+	if expired || m.isRefusedAlone(a, now) {
+		return v
+	}
+	first := m.refused.tenants() == 0
+	m.noteRefusal(r, false, now)
+	m.noteEndpointRefusal(r, now)
+	switch {
+	case m.refusesOtherKeys(a.Tenant, now):
+		v = Verdict{Failure: reclassify(f, model.Unrecognised, ""), Unproven: true, refusesKeys: true}
+	case now.Sub(a.RefusedSince) < 2*time.Minute: // A comparison that has brought nothing is repeated.
+		v.Unproven = len(m.samples) > 0
+	default: // An old refusal may have been excused by others that a new leader has not seen yet.
+		v.Unproven = first
+	}
+	m.compare(a, ofKey, now)
+	return v
+}
+
+// blameSecret decides between the customer's secret and the operator's. It gives an account up only at its last
+// try, and only if another account has worked since its first refusal.
+func (m *Machine) blameSecret(r *Request, f *model.Failure, now time.Time) Verdict {
+	alone := m.isRefusedAlone(r.Account, now)
+	everybody := m.noteRefusal(r, alone, now)
+	m.noteEndpointRefusal(r, now)
+	switch {
+	case alone && m.isLastTry(r):
+		return Verdict{Failure: f}
+	case alone || !isWitness(r.Account):
+		return Verdict{Failure: reclassify(f, model.Unrecognised, "")}
+	case r.Integration.Broken, everybody && m.mayMark(r, now):
+		return everybodyRefused(f)
+	}
+	return Verdict{Failure: reclassify(f, model.Unrecognised, ""), Unproven: m.refused.tenants() > 1 || m.mayWork(now)}
+}
+
+// blameUnexplained judges a refusal that names neither the grant nor the client.
+func (m *Machine) blameUnexplained(r *Request, f *model.Failure, now time.Time) Verdict {
+	a := r.Account
+	alone := m.isRefusedAlone(a, now)
+	everybody := m.noteRefusal(r, alone, now)
+	withNeighbours := m.noteEndpointRefusal(r, now)
+	switch {
+	case alone:
+		return Verdict{Failure: f, Unproven: withNeighbours || !m.othersWorkedSince(a, a.UpdatedAt, now)}
+	case r.Integration.Broken, everybody && m.mayMark(r, now):
+		return everybodyRefused(f)
+	}
+	return Verdict{Failure: reclassify(f, model.Unrecognised, ""), Unproven: true}
+}
+
+// blameClient takes the provider's word that the client is wrong, unless other customers can show the opposite.
+// At an account's last try it also takes that word if nothing has worked meanwhile, because the grant may be alive.
+func (m *Machine) blameClient(r *Request, f *model.Failure, now time.Time) Verdict {
+	a := r.Account
+	alone := m.isRefusedAlone(a, now) || m.tenantFailsAlone(r, now) // The client is refused for whole tenants.
+	everybody := m.noteRefusal(r, alone, now)
+
+	last := m.otherSuccess(a)
+	worksForOthers := last.version == r.Integration.Version && now.Sub(last.at) <= successTTL
+	suspectsCustomer := worksForOthers && customerMayCause(a, f)
+	undisputed := !m.hasSampleOutside(a.Tenant) && !suspectsCustomer
+	noSuccessSince := !neverHadToken(a) && !m.othersWorkedSince(a, a.UpdatedAt, now)
+	lastTry := a.Refusals+1 >= m.policy.Refusals
+	final := lastTry && noSuccessSince && now.Sub(last.at) >= m.policy.AfterRefusal(a.Refusals, 0)
+	grantTypeRefused := f.Code == "unsupported_grant_type" || f.Code == "unauthorized_client"
+
+	why, unproven := "the client is refused for this account, and works for others: ", false
+	switch {
+	case a.MayRecover():
+		why = "the account was refused before: "
+	case neverHadToken(a) && grantTypeRefused:
+		why = "the client may not fetch tokens in the way of this account: "
+	case r.Integration.Broken, everybody, undisputed, final && !m.mayWork(now):
+		return Verdict{Failure: f}
+	case final, !worksForOthers, noSuccessSince && a.Refusals > 0:
+		why, unproven = "the client is refused for this account, and it is not known yet whether it works for others: ", true
+	}
+	return Verdict{Failure: reclassify(f, model.Unrecognised, why), Unproven: unproven}
+}
+
+// everybodyRefused is the verdict that blames the integration for a refusal which does not name the client.
+func everybodyRefused(f *model.Failure) Verdict {
+	return Verdict{Failure: reclassify(f, model.Misconfigured, "several customers are refused, and no refresh succeeds: "), Unproven: true}
 }
 
 func reclassify(f *model.Failure, class model.Class, why string) *model.Failure {
 	changed := *f
 	changed.Class, changed.Detail = class, why+f.Detail
 	return &changed
-}
-
-// blameClient takes the provider's word that the client is wrong, unless other customers can show the opposite.
-// At an account's last try it also takes that word if nothing has worked meanwhile, because the grant may be alive.
-func (m *Machine) blameClient(r *Request, f *model.Failure, everybody bool, now time.Time) Verdict {
-	a, last := r.Account, m.otherSuccess(r.Account)
-	works := last.version == r.Integration.Version && now.Sub(last.at) <= successTTL
-	silent := !neverHadToken(a) && !m.othersWorkedSince(a, a.UpdatedAt, now)
-	final := silent && a.Refusals+1 >= m.policy.Refusals && now.Sub(last.at) >= m.policy.AfterRefusal(a.Refusals, 0)
-	why, unproven := "the client is refused for this account, and works for others: ", false
-	switch {
-	case a.MayRecover():
-		why = "the account was refused before: "
-	case neverHadToken(a) && (f.Code == "unsupported_grant_type" || f.Code == "unauthorized_client"):
-		why = "the client may not fetch tokens in the way of this account: "
-	case r.Integration.Broken, everybody, final && !m.mayWork(now), !m.hasSampleOutside(a.Tenant) && !(works && customerMayCause(a, f)):
-		return Verdict{Failure: f}
-	case final, !works, silent && a.Refusals > 0:
-		why, unproven = "the client is refused for this account, and it is not known yet whether it works for others: ", true
-	}
-	return Verdict{Failure: reclassify(f, model.Unrecognised, why), Unproven: unproven}
 }
 
 // isLastTry reports whether an account that was refused before is given up now. Keys and passwords get two tries.
@@ -169,10 +250,15 @@ func (m *Machine) isLastTry(r *Request) bool {
 // mayMark reports whether refusals that do not name the client make the integration misconfigured.
 func (m *Machine) mayMark(r *Request, now time.Time) bool {
 	elsewhere := m.successes.find(func(s sighting) bool { return !maps.Equal(s.variables, r.Account.Variables) })
+	oneEndpoint := len(r.Account.Variables) > 0 && len(m.refusedAt) < 2
+	worksElsewhere := now.Sub(elsewhere.at) <= successTTL
+	markedByMistake := now.Sub(m.falseMarkAt) < successTTL
+	justWorked := now.Sub(m.successes.last().at) < recentSuccess
+	fewFailures := m.all.failures+1 < m.policy.BreakerFailures
 	switch {
-	case len(r.Account.Variables) > 0 && len(m.refusedAt) < 2 && now.Sub(elsewhere.at) <= successTTL:
+	case oneEndpoint && worksElsewhere:
 		return false // Only the account's endpoints refuse.
-	case now.Sub(m.falseMarkAt) < successTTL && now.Sub(m.successes.last().at) < recentSuccess && m.all.failures+1 < m.policy.BreakerFailures:
+	case markedByMistake && justWorked && fewFailures:
 		return false // These are probably a few dead grants among living ones, as at the last mark.
 	case m.markedVersion != r.Integration.Version || now.Sub(m.markedAt) > successTTL:
 		m.markedAt, m.markedVersion = now, r.Integration.Version
@@ -186,7 +272,9 @@ func (m *Machine) mayMark(r *Request, now time.Time) bool {
 func (m *Machine) compare(a *model.Account, kind doubt, now time.Time) {
 	worked := m.successes.last().at
 	pending := m.compared.Ref != a.Ref && now.Sub(m.compared.at) < compareTime && !worked.After(m.compared.at)
-	if len(m.samples) > 0 && !pending && (kind == ofKey || m.refused.tenants() < enoughRefused && now.Sub(worked) >= compareTime) {
+	undecided := m.refused.tenants() < enoughRefused && now.Sub(worked) >= compareTime
+	needed := kind == ofKey || undecided
+	if len(m.samples) > 0 && !pending && needed {
 		m.compared = sighting{Ref: m.samples[0], at: now}
 		m.emit(Compare(m.compared.Ref))
 	}

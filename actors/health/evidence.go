@@ -169,9 +169,9 @@ func (e *evidence) mayWork(now time.Time) bool {
 	return len(e.samples) > 0 && e.refused.tenants() < enoughRefused && !inVain
 }
 
-// refusedWithNeighbours notes a refusal, and reports whether another account with the same variables is
+// noteEndpointRefusal notes a refusal, and reports whether another account with the same variables is
 // refused too. A firewall may stand in front of only the endpoints that those variables select.
-func (e *evidence) refusedWithNeighbours(r *Request, now time.Time) bool {
+func (e *evidence) noteEndpointRefusal(r *Request, now time.Time) (withNeighbours bool) {
 	if len(r.Account.Variables) == 0 {
 		return false
 	}
