@@ -104,7 +104,7 @@ var errPanicked = errors.New("the account's actor failed; see the log")
 func (a *account) refuse(m *message, err error) {
 	m.refuse(err)
 	a.lookup = nil
-	if j := a.job; j != nil && !j.suspended {
+	if j := a.job; j != nil && !j.isSuspended() {
 		j.end()
 		a.job = nil
 		if j.scheduled {
@@ -118,7 +118,7 @@ func (a *account) refuse(m *message, err error) {
 
 func (a *account) handle(m *message) {
 	if m.job != nil {
-		m.job.suspended = false
+		m.job.wake()
 	}
 	if err := a.ensure(); err != nil {
 		a.refuse(m, err)

@@ -22,7 +22,7 @@ func (a *account) claim(j *job) {
 	sys := a.sys
 	sys.failpoint(PointClaimed)
 	rec, deadline := a.rec, instant.Min(a.request.Deadline, time.Now().Add(j.timeout))
-	j.suspended = true
+	j.state = jobCalling
 	sys.call(func() { a.shard.call(rec, j, deadline) }) // beside the actor, which may take an import meanwhile
 }
 
@@ -52,6 +52,7 @@ func (a *account) tryClaim(j *job) error {
 	sys, before, started, d := a.sys, a.rec.Claim, time.Now(), a.draft()
 	d.Integration = j.integration
 	j.claim, j.timeout = d.Claim(sys.boot, a.term), d.Policy.RequestTime(j.integration)
+	j.state = jobClaiming
 	sys.failpoint(PointBeforeClaim)
 	ends := started.Add(j.claim.Lifetime)
 	sys.attempts.Begin(j.claim.Attempt, a.ref, ends)

@@ -94,7 +94,8 @@ func (a *account) recoverFromJournal() bool {
 	}
 	j, err := a.newJob()
 	if err == nil {
-		a.job, j.answer, j.from = j, &ans, fromJournal
+		j.salvage(&ans, fromJournal)
+		a.job = j
 		a.commitOutcome(j)
 	}
 	return err == nil

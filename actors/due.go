@@ -70,7 +70,7 @@ func (s *System) schedulePause(integration string, now time.Time) (pause time.Du
 func (a *account) beginTask(turn schedule.Turn) {
 	now := time.Now()
 	goesOn, err := a.doNext()
-	if j := a.job; goesOn && j != nil && j.claim == nil {
+	if j := a.job; goesOn && j != nil && !j.hasOwnClaim() {
 		j.turn = new(turn)
 	} else {
 		a.sys.counters.ScheduledLag.Observe(turn, now)

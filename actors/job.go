@@ -16,7 +16,7 @@ import (
 )
 
 // A refresh, after due.go or a caller has asked for it: a job begins, and waits for its permit.
-// It then goes through claim.go, call.go and outcome.go, and ends here.
+// It then goes through claim.go, call.go and outcome.go, and ends here. jobstate.go has its states.
 
 // job is a refresh that an actor has under way.
 type job struct {
@@ -25,31 +25,36 @@ type job struct {
 	// generation is the one that the refresh replaces.
 	generation uint64
 	permit     admission.Permit
-	// claim and timeout, which is how long the provider may take, are set when the job has its permit.
-	claim   *model.Claim
-	timeout time.Duration
-	// answer is set when it has come.
-	answer  *protocol.Answer
-	from    source
-	tries   int
-	verdict health.Verdict
-	// incident is the id of the open incident that the answer belongs to, if there is one.
-	incident string
-	// early is set if the job began before the account's back-off was over, and declined if the provider has
-	// declined its request; see earlyretry.go.
-	early, declined bool
-	// err is why the outcome of an answer from another node could not be committed.
-	err error
+	span       trace.Span // nil: the refresh is not traced
+
+	// state belongs to the actor. ended is separate, because other goroutines end a job whose actor is gone.
+	state jobState
+	ended atomic.Bool
+
 	// scheduled: the scheduler waits for the end of the job.
 	scheduled bool
 	// turn is set if a scheduled job had to wait for its permit.
 	turn *schedule.Turn
-	// slow: the provider takes so long that no caller waits for its answer any more.
+	// slow: the provider has taken so long that no caller waits for the job any more, even after the answer.
 	slow bool
-	span trace.Span // nil: the refresh is not traced
-	// suspended: the job continues when a message brings it back to the actor.
-	suspended bool
-	ended     atomic.Bool
+
+	// claim and timeout, which is how long the provider may take, are set when the job has its permit.
+	claim   *model.Claim
+	timeout time.Duration
+	// early is set if the job began before the account's back-off was over, and declined if the provider has
+	// declined its request; see earlyretry.go.
+	early, declined bool
+
+	// answer is set when it has come.
+	answer  *protocol.Answer
+	from    source
+	verdict health.Verdict
+	// incident is the id of the open incident that the answer belongs to, if there is one.
+	incident string
+	// tries counts the failed commits of the outcome.
+	tries int
+	// err is why the outcome of an answer from another node could not be committed.
+	err error
 }
 
 // source says where the answer of a job comes from.
@@ -69,7 +74,7 @@ func (a *account) begin(u health.Urgency) error {
 	u.LacksToken = a.wantsEarlyRetry()
 	if j := a.job; j != nil {
 		j.scheduled = j.scheduled || !u.Urgent
-		if u.Urgent && j.claim == nil {
+		if u.Urgent && !j.hasOwnClaim() {
 			j.permit.Hurry(u.LacksToken)
 		}
 		return nil
@@ -84,13 +89,17 @@ func (a *account) begin(u health.Urgency) error {
 	u.SkipsBackoff = !a.earlyRetry().IsZero() && a.rec.NextRefreshAt.After(time.Now())
 	j.scheduled, j.early = !u.Urgent, u.SkipsBackoff
 	req := health.Request{Work: model.WorkRefresh, Integration: j.integration, Account: a.rec, Urgency: u}
-	if j.suspended, err = a.sys.admission.Acquire(&j.permit, req, func() { j.resume(a.ref, (*account).admitted) }); err != nil {
+	queued, err := a.sys.admission.Acquire(&j.permit, req, func() { j.resume(a.ref, (*account).admitted) })
+	if err != nil {
 		j.end()
 		return err
 	}
+	if queued {
+		j.state = jobQueued
+	}
 	a.job = j
 	a.startSpan(j, u.Urgent)
-	if !j.suspended {
+	if !queued {
 		a.claim(j)
 	}
 	return nil
@@ -107,7 +116,18 @@ func (a *account) newJob() (*job, error) {
 // resume has the account's actor take the next step of a suspended job. If there is no such actor, the job ends.
 func (j *job) resume(ref model.Ref, step func(*account, *job)) {
 	arrived := j.shard.sys.load.TrackMessage(true) // The job was admitted, so it must not have callers refused.
-	j.shard.tell(&message{ref: ref, job: j, apply: func(a *account) { arrived(); step(a, j) }, refuse: func(error) { arrived(); j.end() }})
+	j.shard.tell(&message{
+		ref: ref,
+		job: j,
+		apply: func(a *account) {
+			arrived()
+			step(a, j)
+		},
+		refuse: func(error) {
+			arrived()
+			j.end()
+		},
+	})
 }
 
 // admitted continues a job that has waited for its permit. Anything may have changed meanwhile.
@@ -136,9 +156,9 @@ func (a *account) finish(j *job, err error) {
 		a.job = nil
 	}
 	switch {
-	case j.scheduled && j.claim == nil && isWait(err):
+	case j.scheduled && !j.hasOwnClaim() && isWait(err):
 		a.shard.sched.Refused(a.ref)
-	case j.scheduled && j.claim != nil && j.answer == nil && err != nil: // the claim could not be stored
+	case j.scheduled && j.state == jobClaiming && err != nil: // the claim could not be stored
 		a.shard.sched.Failed(a.ref)
 	case j.scheduled:
 		a.shard.sched.Finished(a.ref)

@@ -107,7 +107,7 @@ func (a *account) takeLateAnswer(late *protocol.Answer, from source) error {
 	if err != nil {
 		return err
 	}
-	j.answer, j.from = late, from
+	j.salvage(late, from)
 	a.commitOutcome(j)
 	return j.err
 }

@@ -103,7 +103,7 @@ func (a *account) commitLater(j *job, err error) {
 	}
 	a.failWaiters(retryable(err))
 	j.tries++
-	j.suspended = true
+	j.state = jobPostponed
 	a.sys.after(a.policy().AfterFailure(j.tries, rand.Float64()), func() { j.resume(a.ref, (*account).commitOutcome) })
 }
 

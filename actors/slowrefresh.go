@@ -35,7 +35,7 @@ func (a *account) watchWaiters() {
 func (a *account) timeOutWaiters() {
 	a.waiterTimer = nil
 	now, why := time.Now(), errSlowRefresh
-	if j := a.job; j != nil && j.claim == nil && j.answer == nil {
+	if j := a.job; j != nil && j.isBeforeClaim() {
 		why = errQueued
 	}
 	a.waiters = slices.DeleteFunc(a.waiters, func(w waiter) bool {
