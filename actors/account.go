@@ -61,6 +61,15 @@ func (a *account) idleSince(t time.Time) bool {
 	return a.view.pending.Load() == 0 && !a.view.busy.Load() && a.view.used.Load() < t.Unix()
 }
 
+// isBusy reports whether the actor has unfinished work.
+func (a *account) isBusy() bool {
+	if a.job != nil || len(a.waiters) > 0 {
+		return true
+	}
+	openClaim := a.rec.Claim != nil && !a.rec.MayRecover()
+	return openClaim || a.writeInDoubt || len(a.handBacks) > 0
+}
+
 func (a *account) policy() *Policy { return &a.sys.policy }
 
 func (a *account) integration() *registry.Integration { return a.sys.integration(a.rec.Integration) }
@@ -91,7 +100,7 @@ func (a *account) Receive(ctx actor.Context) {
 		}
 		a.watchWaiters()
 		a.view.used.Store(time.Now().Unix())
-		a.view.busy.Store(a.job != nil || len(a.waiters) > 0 || a.rec.Claim != nil && !a.rec.MayRecover() || a.writeInDoubt || len(a.handBacks) > 0)
+		a.view.busy.Store(a.isBusy())
 		a.view.pending.Add(-1)
 	}()
 	a.handle(m)

@@ -55,8 +55,11 @@ func (a *account) noteOutcome(j *job, f *model.Failure) {
 // They are not if the refresh token may be spent, or if the provider counts the account's logins.
 func (a *account) wantsEarlyRetry() bool {
 	in := a.integration()
-	return slices.ContainsFunc(a.waiters, func(w waiter) bool { return w.lacksToken }) &&
-		a.rec.State == model.StateActive && a.rec.Claim == nil && in.Entry.LoginsPerHour == 0 && !in.Entry.SendsPassword()
+	if !slices.ContainsFunc(a.waiters, func(w waiter) bool { return w.lacksToken }) {
+		return false
+	}
+	countsLogins := in.Entry.LoginsPerHour != 0 || in.Entry.SendsPassword()
+	return a.rec.State == model.StateActive && a.rec.Claim == nil && !countsLogins
 }
 
 // earlyRetry returns when the account's streak allows a request, or zero if its back-off applies.

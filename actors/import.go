@@ -133,7 +133,8 @@ const expiryLookupTimeout = 2 * time.Second
 func (s *System) lookUpExpiry(ctx context.Context, what *model.Import) {
 	sh, in := s.of(what.Ref), s.integration(what.Integration)
 	grant, _ := what.Credential.(model.OAuthGrant)
-	if grant.AccessToken.IsZero() || !what.ExpiresAt.IsZero() || !sh.owned() || in == deleted || in.Entry.AccessTokensNeverExpire() {
+	undated := !grant.AccessToken.IsZero() && what.ExpiresAt.IsZero()
+	if !undated || !sh.owned() || in == deleted || in.Entry.AccessTokensNeverExpire() {
 		return
 	}
 	request := model.TokenRequest{

@@ -67,6 +67,7 @@ func (s *System) exchangeNonExpiring(ctx context.Context, a model.Account) (afte
 
 // exchangeable reports whether the account holds such a token.
 func exchangeable(a *model.Account, in *registry.Integration) bool {
-	return in.Entry.ExchangesNonExpiring() && a.LacksRefreshToken() && a.State == model.StateActive && !a.Observed &&
-		len(a.AccessToken) > 0 && a.ExpiresAt.IsZero()
+	managed := a.State == model.StateActive && !a.Observed
+	endless := a.LacksRefreshToken() && len(a.AccessToken) > 0 && a.ExpiresAt.IsZero()
+	return in.Entry.ExchangesNonExpiring() && managed && endless
 }

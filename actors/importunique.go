@@ -24,7 +24,8 @@ func (s *System) reserve(ctx context.Context, what *model.Import) (id []byte, en
 		return nil, end, &model.Unavailable{Err: model.ErrInvalid, Reason: err.Error()}
 	}
 	in, token := s.integration(what.Integration), model.RefreshTokenOf(what.Credential)
-	if s.tokenID == nil || !in.Entry.Rotates() || token.IsZero() || what.Reauthorise || !s.of(what.Ref).owned() {
+	singleUse := in.Entry.Rotates() && !token.IsZero()
+	if s.tokenID == nil || !singleUse || what.Reauthorise || !s.of(what.Ref).owned() {
 		return nil, end, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, capLimit)

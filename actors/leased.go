@@ -14,7 +14,8 @@ import (
 // leader has to answer, which includes all errors: this node may not know a new integration or key yet.
 func (s *System) TokenFrom(ctx context.Context, rec *model.Account, minTTL time.Duration) (t model.Token, ok bool) {
 	in, now := s.integration(rec.Integration), time.Now()
-	if rec.State != model.StateActive || !rec.CanServe(minTTL, now) || in == deleted || in.ReplacesWithin(rec, minTTL, now) || rec.UseIsNews(now) {
+	serves := rec.State == model.StateActive && rec.CanServe(minTTL, now)
+	if !serves || in == deleted || in.ReplacesWithin(rec, minTTL, now) || rec.UseIsNews(now) {
 		return t, false
 	}
 	t, err := s.openToken(ctx, rec)

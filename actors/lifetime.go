@@ -32,7 +32,9 @@ func (a *account) unlearnLifetime(now time.Time) {
 func (a *account) learnLifetime() {
 	rec := a.rec
 	now := time.Now().UTC()
-	if rec.State != model.StateActive || rec.Observed || !rec.ExpiryAssumed || rec.LastRefreshAt.IsZero() || !now.Before(rec.ExpiresAt) {
+	managed := rec.State == model.StateActive && !rec.Observed
+	endedEarly := rec.ExpiryAssumed && now.Before(rec.ExpiresAt)
+	if !managed || !endedEarly || rec.LastRefreshAt.IsZero() {
 		return
 	}
 	lived := now.Sub(rec.LastRefreshAt)

@@ -126,7 +126,9 @@ func (sh *shard) searchRecovering(edited map[string]bool) {
 			wanted = loginChanged
 			sh.sys.recovery.note(p.Integration)
 		}
-		return a.MayRecover() && (wanted || a.NextRefreshAt.IsZero()) || wanted && keyMayRecover(a) || p.IsUnplanned(a)
+		needsRefresh := a.MayRecover() && (wanted || a.NextRefreshAt.IsZero())
+		needsCheck := wanted && keyMayRecover(a)
+		return needsRefresh || needsCheck || p.IsUnplanned(a)
 	}, func(found []model.Account) error {
 		for i := range found {
 			sh.sys.ask(sh.sys.ctx, change(found[i].Ref, (*account).tryAgain))

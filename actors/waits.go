@@ -15,7 +15,8 @@ import (
 
 // mayWait reports whether the shard's leader may show a wait for an account. Other nodes cannot tell.
 func mayWait(rec *model.Account, now time.Time) bool {
-	return rec.MayRefresh() && (rec.Failures > 0 || rec.Claim != nil || len(rec.Logins) > 0 || needsWork(rec, now))
+	mayBeDelayed := rec.Failures > 0 || rec.Claim != nil || len(rec.Logins) > 0
+	return rec.MayRefresh() && (mayBeDelayed || needsWork(rec, now))
 }
 
 func needsWork(rec *model.Account, now time.Time) bool {

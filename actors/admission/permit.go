@@ -62,7 +62,9 @@ func (c *Controller) Call(ctx context.Context, r health.Request, call func() err
 		return err
 	}
 	err = call()
-	if f, ok := errors.AsType[*model.Failure](err); err == nil || ok && health.IsOutage(f) && (r.Work != model.WorkRevocation || f.RetryAfter > 0) {
+	f, ok := errors.AsType[*model.Failure](err)
+	countsAsOutage := ok && health.IsOutage(f) && (r.Work != model.WorkRevocation || f.RetryAfter > 0)
+	if err == nil || countsAsOutage {
 		p.Done(f, false)
 	}
 	return err

@@ -90,7 +90,13 @@ func (m *Machine) isUntroubled(tenant string) bool {
 // isFreshProbe reports whether a caller of an untroubled tenant may pass a pause of the integration. Such callers
 // have turns of their own, or a few tenants that fail could take all probes.
 func (m *Machine) isFreshProbe(r *Request, now time.Time) bool {
-	return r.fresh || r.Urgent && !r.passed && (m.in.Broken || m.all.opened > 0) && !now.Before(m.freshProbe) && m.isUntroubled(r.Account.Tenant)
+	if r.fresh {
+		return true
+	}
+	newCaller := r.Urgent && !r.passed
+	paused := m.in.Broken || m.all.opened > 0
+	due := paused && !now.Before(m.freshProbe)
+	return newCaller && due && m.isUntroubled(r.Account.Tenant)
 }
 
 // pass refuses a request, or lets it pass as the probe of each open circuit that it goes through.
@@ -130,7 +136,8 @@ func (m *Machine) circuitRefusal(r *Request, now time.Time) *model.Unavailable {
 
 // clientRefusal stops all requests of a misconfigured integration but its probes.
 func (m *Machine) clientRefusal(r *Request, now time.Time) *model.Unavailable {
-	if m.in.Broken && !r.probesClient && (r.passed || now.Before(m.clientProbe)) && !m.isFreshProbe(r, now) {
+	lacksTurn := !r.probesClient && (r.passed || now.Before(m.clientProbe))
+	if m.in.Broken && lacksTurn && !m.isFreshProbe(r, now) {
 		return model.CauseMisconfigured.Refusal(model.ScopeIntegration, m.clientProbe.Sub(now), m.in.Reason)
 	}
 	return nil
@@ -262,7 +269,8 @@ func (m *Machine) count(c *circuit, e Answered, down, mayOpen bool, now time.Tim
 		c.down.add(e.Request, now)
 	}
 	mayOpen = mayOpen && (c.scope == model.ScopeTenant || c.down.severalAccounts || m.severalCustomers(&c.failed, now))
-	if c.probe == e.Request || c.probe == nil && mayOpen && c.failures >= m.policy.BreakerFailures && !now.Before(c.pausedUntil()) {
+	trips := mayOpen && c.failures >= m.policy.BreakerFailures && !now.Before(c.pausedUntil())
+	if c.probe == e.Request || c.probe == nil && trips {
 		c.open(m.policy, now, m.draw)
 	} else if c.scope == model.ScopeTenant && c.opened == 0 { // Its accounts have made early retries since the first failure.
 		c.early.Fail(m.policy, 0, now, m.draw)
@@ -284,6 +292,7 @@ func (c *circuit) open(p *policy.Policy, now time.Time, draw float64) {
 // Probed reports whether other accounts are about to find out whether the integration works again: as far as
 // is known it does not, and its next probe is not long overdue.
 func (m *Machine) Probed(now time.Time) bool {
-	return m.in.Broken && now.Sub(m.clientProbe) < m.policy.BrokenProbe ||
-		m.IsOpen(now) || m.all.opened > 0 && now.Sub(m.all.pausedUntil()) < m.policy.BreakerMax
+	clientProbed := m.in.Broken && now.Sub(m.clientProbe) < m.policy.BrokenProbe
+	circuitProbed := m.all.opened > 0 && now.Sub(m.all.pausedUntil()) < m.policy.BreakerMax
+	return clientProbed || m.IsOpen(now) || circuitProbed
 }

@@ -47,10 +47,15 @@ func (im *Import) weighEvidence() (model.Imported, error) {
 		return model.Imported{}, nil
 	}
 	rotated, err := im.hasRotatedSinceImport()
-	if err == nil && (im.What.ExpiresAt.Equal(until) && !rec.Observed || rotated && !issuedSinceLastRefresh(rec, im.What.ExpiresAt, im.Now)) {
+	if err != nil {
+		return model.Imported{}, err
+	}
+	sameAge := im.What.ExpiresAt.Equal(until) && !rec.Observed
+	mayBeSpent := rotated && !issuedSinceLastRefresh(rec, im.What.ExpiresAt, im.Now)
+	if sameAge || mayBeSpent {
 		return kept(model.KeptAgeUnknown), nil
 	}
-	return model.Imported{}, err
+	return model.Imported{}, nil
 }
 
 // hasRotatedSinceImport reports whether the account's refresh token comes from a refresh of grantd's own.

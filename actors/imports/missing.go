@@ -69,7 +69,8 @@ func (im *Import) fillMissing() error {
 	}
 	// Another refresh token may be of another grant, so grantd fetches its access token if it can.
 	cannotFetch := rec.Observed && rec.AdoptedAt.IsZero()
-	if rec.HasRefreshToken() && slots.Access.IsZero() && len(rec.AccessToken) > 0 && rec.State == model.StateActive && (sameRefresh || cannotFetch) {
+	omitsAccessToken := slots.Access.IsZero() && len(rec.AccessToken) > 0 && rec.State == model.StateActive
+	if rec.HasRefreshToken() && omitsAccessToken && (sameRefresh || cannotFetch) {
 		if slots.Access, err = im.Secrets.Open(rec.AccessLabel(), rec.AccessToken); err != nil {
 			return unlessSealed(err)
 		}

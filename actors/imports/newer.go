@@ -17,7 +17,8 @@ import (
 // Otherwise the draft has what else the line changes, which is something only if the result is ImportUpdated.
 func (im *Import) Compare() (got model.Imported, newer bool, err error) {
 	what, refresh := &im.What, model.RefreshTokenOf(im.What.Credential)
-	if !refresh.IsZero() && what.ExpiresAt.IsZero() && what.Exported == nil && !im.Integration.Entry.AccessTokensNeverExpire() && !im.staysObserved() {
+	undated := what.ExpiresAt.IsZero() && what.Exported == nil
+	if !refresh.IsZero() && undated && !im.Integration.Entry.AccessTokensNeverExpire() && !im.staysObserved() {
 		what.Credential = model.OAuthGrant{RefreshToken: refresh} // The access token may have expired long ago.
 	}
 	switch ended := im.Exists && what.Exported.Inactive(); {
@@ -144,7 +145,8 @@ func (im *Import) importExpiresLater() (bool, error) {
 	grant, _ := im.What.Credential.(model.OAuthGrant)
 	later := !rec.ExpiresAt.IsZero() && im.What.ExpiresAt.After(rec.ExpiresAt)
 	undated := im.What.ExpiresAt.IsZero() || rec.ExpiresAt.IsZero() || rec.ExpiryAssumed
-	if grant.AccessToken.IsZero() || !later && !(undated && rec.Observed && !rec.Handover.Undelivered()) {
+	presumedLater := undated && rec.Observed && !rec.Handover.Undelivered()
+	if grant.AccessToken.IsZero() || !later && !presumedLater {
 		return false, nil
 	}
 	same, err := im.sealedEquals(rec.AccessLabel(), rec.AccessToken, grant.AccessToken)
@@ -158,7 +160,9 @@ func (im *Import) updateMetadata() (model.ImportResult, error) {
 	if err := im.takeCorrections(); err != nil {
 		return "", err
 	}
-	if SameDescription(after, rec) && maps.Equal(after.Facts, rec.Facts) && maps.Equal(after.Variables, rec.Variables) && slices.Equal(after.RequestedScopes, rec.RequestedScopes) && slices.Equal(after.Scopes, rec.Scopes) && after.ExpiresAt.Equal(rec.ExpiresAt) {
+	sameValues := maps.Equal(after.Facts, rec.Facts) && maps.Equal(after.Variables, rec.Variables)
+	sameScopes := slices.Equal(after.RequestedScopes, rec.RequestedScopes) && slices.Equal(after.Scopes, rec.Scopes)
+	if SameDescription(after, rec) && sameValues && sameScopes && after.ExpiresAt.Equal(rec.ExpiresAt) {
 		return model.ImportUnchanged, nil
 	}
 	after.UpdatedAt = im.Now

@@ -96,7 +96,8 @@ func (im *Import) shouldRetryRefusedToken() bool {
 	rec := im.Rec
 	longer := model.RefreshTokenOf(im.What.Credential).IsZero() && !rec.ExpiresAt.IsZero() && im.What.ExpiresAt.After(rec.ExpiresAt)
 	moved := im.What.Variables != nil && !maps.Equal(im.What.Variables, rec.Variables)
-	return im.What.Reauthorise || longer || moved || im.What.RetryDead && rec.State != model.StateActive
+	requested := im.What.RetryDead && rec.State != model.StateActive
+	return im.What.Reauthorise || longer || moved || requested
 }
 
 // keepCredentials keeps the account's credentials and state, and takes everything else from an
@@ -134,7 +135,8 @@ func (im *Import) repeatsEnteredCredential() bool {
 	rec, kind := im.Rec, im.What.Kind()
 	entered := !kind.Refreshes() || kind == model.KindValuesExchange
 	moved := im.What.Variables != nil && !maps.Equal(im.What.Variables, rec.Variables)
-	if !im.Exists || !entered || moved || im.What.Reauthorise || rec.Kind != kind || rec.State == model.StateDisconnected {
+	holdsSameKind := im.Exists && rec.Kind == kind && rec.State != model.StateDisconnected
+	if !holdsSameKind || !entered || moved || im.What.Reauthorise {
 		return false
 	}
 	same, err := im.hasCredential()

@@ -64,8 +64,12 @@ func afterRefusal(in *registry.Integration, v view, id string) registry.Incident
 		since = i.Lone.At
 	}
 	untried := in.AcceptedAt.IsZero() && in.ClientEdit.At.After(v.worked)
+	suspicious := v.several || elsewhere || untried
+	afterCalm := now.Sub(i.RefusedAt) > calm
+	afterRecovery := i.RecoveredAt.After(i.RefusedAt) && now.Sub(i.RecoveredAt) > minPause
+	newWave := i.Confirmations > 0 && (afterCalm || afterRecovery)
 	switch {
-	case now.IsZero() || !v.several && !elsewhere && !untried:
+	case now.IsZero() || !suspicious:
 		return i
 	case !i.Open():
 		// The first refusal may be about a customer who has been erased since.
@@ -73,7 +77,7 @@ func afterRefusal(in *registry.Integration, v view, id string) registry.Incident
 		if untried || since.Sub(in.ClientEdit.At) < recentEdit {
 			i.Edit = in.ClientEdit
 		}
-	case i.Confirmations > 0 && (now.Sub(i.RefusedAt) > calm || i.RecoveredAt.After(i.RefusedAt) && now.Sub(i.RecoveredAt) > minPause):
+	case newWave:
 		i.WaveAt, i.ProbedAt, i.Probes = now, now, 0
 	case now.Sub(i.RefusedAt) < calm/2: // A write for each refusal would be too many.
 		return i
@@ -86,7 +90,9 @@ func afterRefusal(in *registry.Integration, v view, id string) registry.Incident
 // opens no incident, the other nodes learn of it.
 func shareRefusal(in *registry.Integration, v view, id string) registry.Incident {
 	i := afterRefusal(in, v, id)
-	if !i.Open() && !v.first.At.IsZero() && !i.Lone.At.After(v.worked) {
+	refused := !v.first.At.IsZero()
+	shared := i.Lone.At.After(v.worked)
+	if !i.Open() && refused && !shared {
 		i.Lone = v.first.Refusal
 	}
 	return i
@@ -98,7 +104,8 @@ func afterSuccesses(i registry.Incident, v view, revived, now time.Time) registr
 	if v.worked.After(i.Lone.At) {
 		i.Lone = registry.Refusal{}
 	}
-	if i.Open() && revived.After(i.From()) && revived.After(i.RecoveredAt) {
+	newRecovery := revived.After(i.From()) && revived.After(i.RecoveredAt)
+	if i.Open() && newRecovery {
 		i.RecoveredAt, i.ProbedAt, i.Confirmations = now, now, 1
 	}
 	return i
@@ -127,7 +134,8 @@ func nextProbe(i registry.Incident) time.Time {
 func probe(i registry.Incident, v view, now time.Time) registry.Incident {
 	news := v.othersWork(i) && i.Confirmations == 0 && now.Sub(i.ProbedAt) >= minPause
 	clockWasAhead := i.ProbedAt.Sub(now) > maxPause
-	if !i.Open() || isExhausted(i, now) || now.Before(nextProbe(i)) && !news && !clockWasAhead {
+	due := !now.Before(nextProbe(i)) || news || clockWasAhead
+	if !i.Open() || isExhausted(i, now) || !due {
 		return i
 	}
 	i.Probes++
@@ -145,13 +153,15 @@ func mayOweRetries(i registry.Incident, now time.Time) bool {
 
 // isExhausted reports whether an incident gets no further probes.
 func isExhausted(i registry.Incident, now time.Time) bool {
-	return (i.Confirmations >= enoughConfirmations || i.Probes >= maxProbes) && now.Sub(i.RefusedAt) >= calm
+	probedEnough := i.Confirmations >= enoughConfirmations || i.Probes >= maxProbes
+	return probedEnough && now.Sub(i.RefusedAt) >= calm
 }
 
 // closeIfOver closes an incident whose probe no node has made, because the incident is exhausted or has no
 // accounts left. ready is since when this node could have made the probe.
 func closeIfOver(i registry.Incident, ready, now time.Time) registry.Incident {
-	if i.Open() && now.Sub(nextProbe(i)) >= deserted && now.Sub(ready) >= deserted {
+	overdue := now.Sub(nextProbe(i)) >= deserted && now.Sub(ready) >= deserted
+	if i.Open() && overdue {
 		i.ClosedAt, i.Message = now, ""
 	}
 	return i

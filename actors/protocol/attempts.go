@@ -91,7 +91,10 @@ func (t *Attempts) Unsent(id string) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	at, ok := t.byID[id]
-	return ok && (at.step == stepForbidden || at.step == stepUnused) || !ok && !t.someEvicted
+	if !ok {
+		return !t.someEvicted
+	}
+	return at.step == stepForbidden || at.step == stepUnused
 }
 
 // InProgress reports whether a job of this process is working on the attempt.

@@ -42,12 +42,14 @@ func (d *Draft) announceGrantExpiry(rec *model.Account, ans *Answer) {
 	// An expiry that is told in seconds differs a little each time. If refreshes did move it, it would have
 	// moved by the time since the last one, so that time must be clearly longer than the difference.
 	stayed := moved < time.Minute && (len(ans.RefreshToken) == 0 || !rec.LastRefreshAt.IsZero() && ans.At.Sub(rec.LastRefreshAt) > 2*time.Minute)
+	fixed := stayed || d.Integration.Entry.RefreshTokenLifetimeFixed
+	warningDue := left >= schedule.MinLifetimeForWarning && left <= schedule.ExpiryWarningLead
 	switch announced := !rec.CredentialExpiresAt.IsZero() && rec.CredentialExpiresAt.Equal(rec.RefreshExpiresAt); {
 	case announced && moved < time.Hour && left > 0:
 		a.CredentialExpiresAt = a.RefreshExpiresAt
 	case announced: // The refresh token has got more time, or has outlived its expiry.
 		a.CredentialExpiresAt = time.Time{}
-	case (stayed || d.Integration.Entry.RefreshTokenLifetimeFixed) && len(a.RefreshToken) > 0 && left >= schedule.MinLifetimeForWarning && left <= schedule.ExpiryWarningLead:
+	case fixed && len(a.RefreshToken) > 0 && warningDue:
 		d.announce(a.RefreshExpiresAt)
 	}
 }

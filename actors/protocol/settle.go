@@ -84,7 +84,8 @@ func (s *settlement) stayRestored(ans *Answer) {
 // HoldsNextRefreshToken reports whether an answer has the refresh token of [LostNextRefreshToken].
 func HoldsNextRefreshToken(rec *model.Account, ans *Answer) bool {
 	alive := rec.State == model.StateActive || rec.State == model.StateNeedsReauth && rec.Reason == model.ReasonOutcomeLost
-	return alive && rec.Claim == nil && LostNextRefreshToken(rec) && ans.Generation == rec.Generation && len(ans.RefreshToken) > 0 && ans.Conclusive()
+	lacksToken := alive && rec.Claim == nil && LostNextRefreshToken(rec)
+	return lacksToken && ans.Generation == rec.Generation && len(ans.RefreshToken) > 0 && ans.Conclusive()
 }
 
 // takeNextRefreshToken takes the refresh token of an answer whose access token is older than the one
@@ -101,8 +102,12 @@ func (s *settlement) takeNextRefreshToken(ans *Answer) {
 // which presented the same refresh token once more and has brought no other.
 func IsFromEarlierAttempt(rec *model.Account, ans *Answer) bool {
 	c := rec.Claim
-	return c != nil && c.Attempt != ans.Attempt && IsUncertainRetry(c) && rec.MayRefresh() &&
-		ans.Failure == nil && c.Generation == rec.Generation && model.IsNextGeneration(ans.Generation, rec.Generation)
+	if c == nil || c.Attempt == ans.Attempt {
+		return false
+	}
+	presentedAgain := IsUncertainRetry(c) && rec.MayRefresh() && c.Generation == rec.Generation
+	hasNextToken := ans.Failure == nil && model.IsNextGeneration(ans.Generation, rec.Generation)
+	return presentedAgain && hasNextToken
 }
 
 func (s *settlement) succeed(rec *model.Account, ans *Answer) {
@@ -188,6 +193,7 @@ func (s *settlement) fail(rec *model.Account, ans *Answer) {
 	}
 	password := s.refusesPassword(rec, f)
 	unexplained := f.Class == model.Unrecognised
+	outOfTries := a.Refusals >= s.Policy.Refusals && (!s.Unproven || s.Now.Sub(a.RefusedSince) >= maxUnprovenRefusalAge)
 	switch {
 	case f.Class == model.Terminal:
 		s.failTerminally(rec, f)
@@ -202,7 +208,7 @@ func (s *settlement) fail(rec *model.Account, ans *Answer) {
 		s.NeedsReauth(model.ReasonUnrecognised, f.Detail, f.Message)
 	case unexplained && password && a.Refusals >= schedule.PasswordTries:
 		s.stayRefused(model.ReasonValuesRefused, f).Detail += "; the entered values are not sent again"
-	case unexplained && !password && rec.State == model.StateActive && a.Refusals >= s.Policy.Refusals && (!s.Unproven || s.Now.Sub(a.RefusedSince) >= maxUnprovenRefusalAge):
+	case unexplained && !password && rec.State == model.StateActive && outOfTries:
 		a.Refusals = s.Policy.Refusals // From here on the pauses grow with them.
 		s.NeedsReauth(model.ReasonUnrecognised, f.Detail, f.Message)
 	case bits.OnesCount(uint(a.Failures)) == 1 && !s.EarlyRetry: // A long outage must leave room for other lines.
@@ -228,10 +234,11 @@ const invalidGrantCauses = "the grant has expired or was revoked, or a copy of g
 // failTerminally ends the account's grant: the provider says that it has ended.
 func (s *settlement) failTerminally(rec *model.Account, f *model.Failure) {
 	reason := f.Code
+	providerInTrouble := rec.Failures > 0 && (s.Incident != "" || rec.AwaitsRetry())
 	switch {
 	case MayBeSpent(rec, s.Integration) && rec.Restored == model.RestoredWaiting:
 		reason = model.ReasonOldBackup
-	case MayBeSpent(rec, s.Integration) && f.Sent && rec.Failures > 0 && (s.Incident != "" || rec.AwaitsRetry()):
+	case MayBeSpent(rec, s.Integration) && f.Sent && providerInTrouble:
 		// A provider that fails, and also refuses unspent tokens, has not shown that this one is spent.
 		s.Line(model.WhatOutcomeLost, reason, "an earlier refresh was sent and its answer never came; the refresh token may be spent, but can still be retried")
 	case MayBeSpent(rec, s.Integration):

@@ -30,7 +30,8 @@ const MinRefreshGap = 500 * time.Millisecond
 func (p *Planner) PlanAfterSuccess(a *model.Account, awaited bool) {
 	unused := p.Now.Sub(a.UsedUntil) >= p.restAfter()
 	p.Plan(a)
-	if awaited || unused && p.UseInDoubt || a.UsedUntil.IsZero() || p.restAfter() == 0 {
+	mayBeInUse := awaited || unused && p.UseInDoubt || a.UsedUntil.IsZero()
+	if mayBeInUse || p.restAfter() == 0 {
 		p.PlanAfterUse(a)
 	} else if at := p.usual(a, unused); at.After(a.NextRefreshAt) {
 		a.NextRefreshAt, a.Resting = at, true
