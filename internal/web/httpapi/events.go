@@ -195,6 +195,9 @@ func (req *request) eventList(s *feed.Stream, limit int, wait time.Duration) err
 		}
 		list.Events = append(list.Events, req.eventOf(item))
 	}
+	if _, valid := req.recognise(); !valid { // It may have ended during the wait.
+		return keyNotValid()
+	}
 	var err error
 	if list.Next, err = s.Position(context.WithoutCancel(ctx)); err != nil {
 		return err

@@ -480,3 +480,22 @@ func TestStreamsAreLimitedForEachKeyAndNode(t *testing.T) {
 		}
 	})
 }
+
+func TestWaitingReadersGetNoEventAfterTheirKeyHasEnded(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := apitest.NewWorld(t)
+		stream, polled := follow(t, serveWorld(w, t), apitest.AcmeKey, "", ""), make(chan int)
+		stream.next()
+		go func() {
+			polled <- w.Call("GET", "/v1/events?wait=60s", apitest.AcmeKey, "", "Accept", "application/json").Code
+		}()
+		synctest.Wait()
+		if err := w.Registry.DeleteKey(t.Context(), "acme"); err != nil {
+			t.Fatal(err)
+		}
+		w.Events.Add(0, someEvents()...)
+		if status, m := <-polled, stream.next(); status != http.StatusUnauthorized || m != nil {
+			t.Errorf("the long poll gets %d, and the stream %v", status, m)
+		}
+	})
+}

@@ -139,6 +139,9 @@ func (w *sse) flush() error {
 	if w.buf.Len() == 0 {
 		return nil
 	}
+	if _, valid := w.req.recognise(); !valid { // The events may be newer than the end of the key.
+		return keyNotValid()
+	}
 	if err := w.c.SetWriteDeadline(time.Now().Add(writeLimit)); err != nil && !errors.Is(err, http.ErrNotSupported) {
 		return err
 	}
