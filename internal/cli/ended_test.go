@@ -35,8 +35,10 @@ func TestApplyBringsNothingBackByAccident(t *testing.T) {
 	p.run("apply -f FILE --reinstate keys/worker,webhooks/acme/app", 0, "2 to create")
 	p.as(p.variables["WORKER"], "keys list", 0)
 
-	p.run("tenants delete acme --yes --receipt "+filepath.Join(t.TempDir(), "receipt.json"), 0)
-	p.variables[envWebhookSecret] += secretMark
+	receipt := filepath.Join(t.TempDir(), "receipt.json")
+	p.run("tenants delete acme --yes --receipt "+receipt, 0)
+	p.run("tenants verify "+receipt, 0, "acme", "remains until")
+	p.run("tenants verify FILE", 1)
 	p.write(appliedFile, "  crm:", "  crm~acme:")
 	p.run("apply -f FILE --dry-run", 1, "webhooks/acme/app: its tenant acme was deleted at 20", "--reinstate integrations/crm~acme")
 	p.write(appliedFile)

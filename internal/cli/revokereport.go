@@ -84,7 +84,7 @@ func (f *reportFiles) write(ctx context.Context, in *input, c *client.Client, r 
 		}
 	}
 	if len(report.Grants) == 0 {
-		in.warn([]string{"no account is in the report; upper and lower case matter in the names of tenants and integrations"})
+		in.warn([]string{"no account is in the report; it leaves out deleted tenants and users, and upper and lower case matter in the names of tenants and integrations"})
 	}
 	t := newTable(in.Stdout, "OUTCOME", "GRANTS", "")
 	totals, replaced := maps.Clone(report.Totals), 0
@@ -234,8 +234,8 @@ get that key from GET /v1/signing-keys.`,
 				return err
 			}
 			report, by, err := openReport(file)
-			if err == nil && signer.given && by != signer.key {
-				err = fmt.Errorf("signed with another key, %s", by)
+			if err == nil {
+				err = signer.check(by)
 			}
 			if err == nil && table != "" {
 				err = sameTable(in, table, report)

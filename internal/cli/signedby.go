@@ -2,6 +2,7 @@ package cli
 
 import (
 	"flag"
+	"fmt"
 
 	"github.com/grantd/grantd/internal/audit/signature"
 )
@@ -21,6 +22,14 @@ func (s *signedBy) register(fs *flag.FlagSet) {
 func (s *signedBy) registerToo(fs *flag.FlagSet) {
 	s.register(fs)
 	fs.Var(s, "key", "the same as --signed-by")
+}
+
+// check refuses another signer than the one that the flag names.
+func (s *signedBy) check(by signature.Public) error {
+	if s.given && by != s.key {
+		return fmt.Errorf("signed with another key, %s", by)
+	}
+	return nil
 }
 
 // String implements flag.Value.

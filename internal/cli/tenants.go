@@ -16,7 +16,7 @@ import (
 )
 
 func tenantsCommand() command {
-	return command{name: "tenants", short: "list, name and delete tenants", sub: []command{tenantsList(), tenantsRename(), tenantsDelete()}}
+	return command{name: "tenants", short: "list, name and delete tenants", sub: []command{tenantsList(), tenantsRename(), tenantsDelete(), tenantsVerify()}}
 }
 
 func tenantsList() command {

@@ -117,7 +117,7 @@ func DeleteAgain(ctx context.Context, kv KV, d Deleted) (applied bool, err error
 	if err == nil && j.Stage != StageDone {
 		return true, nil
 	}
-	return true, r.putJob(ctx, Job{Tenant: d.Tenant, User: d.User, Rate: DefaultJobRate, AskedAt: d.At.UTC(), AskedBy: "restore", Stage: StageDisconnecting}, rev)
+	return true, r.putJob(ctx, Job{Tenant: d.Tenant, User: d.User, Rate: DefaultJobRate, AskedAt: d.At.UTC(), AskedBy: "restore", Restored: true, Stage: StageDisconnecting}, rev)
 }
 
 // DefaultJobRate is how many accounts a second a job disconnects if nothing else was asked for.

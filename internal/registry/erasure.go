@@ -40,7 +40,7 @@ func (j *Job) Remains() []wire.Remainder {
 	}
 	all := []wire.Remainder{files, {
 		Where: wire.RemainsInAuditLog, Until: wire.At(e.AuditUntil),
-		What: "Any entries in the audit log, with ids, the names of accounts and callers' addresses.",
+		What: "Any entries in the audit log, with ids, the names of accounts and agents, and callers' addresses.",
 	}}
 	if !e.BackupsUntil.IsZero() {
 		all = append(all, wire.Remainder{

@@ -40,6 +40,9 @@ type Job struct {
 	// request; see [Job.IsOpen].
 	Open bool `json:"open,omitempty"`
 
+	// Restored is set for a deletion that a restore repeats. The first one has revoked the grants, so this one asks
+	// no provider, and can finish in a quiet cluster.
+	Restored bool `json:"restored,omitempty"`
 	// Removed are the ids of a deleted user's accounts, until their copies are erased.
 	Removed []string `json:"removed,omitempty"`
 	// Emptied is set when only copies are left for a deletion to erase. It is no stage, because an earlier version
@@ -376,7 +379,7 @@ func (r *Registry) DeleteKeysAndWebhooks(ctx context.Context, tenant string) err
 	}
 	for _, w := range r.Webhooks() {
 		if w.Tenant == tenant {
-			errs = append(errs, r.DeleteWebhook(ctx, tenant, w.ID))
+			errs = append(errs, r.PruneWebhook(ctx, tenant, w.ID)) // The application may give the next tenant's webhook this secret.
 		}
 	}
 	errs = slices.DeleteFunc(errs, func(err error) bool { return errors.Is(err, model.ErrNotFound) })

@@ -59,7 +59,7 @@ func (s Set) has(n name, at time.Time) bool {
 // Covers reports whether a record about an account, made at a time, belongs to a subject. user is empty if
 // the record names none.
 func (s Set) Covers(ref model.Ref, user string, at time.Time) bool {
-	if askedAt, ok := s.askedAt[ref]; ok && !at.After(askedAt) {
+	if askedAt, ok := s.askedAt[ref]; ok && user == "" && !at.After(askedAt) {
 		return true
 	}
 	return s.has(name{ref.Tenant, ""}, at) || s.has(name{ref.Tenant, user}, at)

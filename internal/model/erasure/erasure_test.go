@@ -30,6 +30,7 @@ func TestRedact(t *testing.T) {
 		{"a user", "acme", "a", "ann", "crm", 0, ReasonUser},
 		{"the user's account while it was shared", "acme", "mail", "", "crm", -1, ReasonUser},
 		{"a new account of that id", "acme", "mail", "bob", "crm", 1, ""},
+		{"another user's earlier link for that id", "acme", "mail", "bob", "crm", -1, ""},
 		{"a shared account", "acme", "a", "", "crm", 0, ""},
 		{"a namesake in another tenant", "globex", "mail", "ann", "crm", 0, ""},
 		{"a user's successor", "acme", "a", "cy", "crm", 1, ""},
