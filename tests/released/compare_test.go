@@ -11,7 +11,7 @@ import (
 var passing = []string{"next_refresh_at", "next_cursor", "next", "old_secrets_until", "use", "last_used_at"}
 
 // refreshed are fields that a refresh changes.
-var refreshed = []string{"generation", "expires_at", "last_refresh_at", "updated_at", "failures"}
+var refreshed = []string{"generation", "expires_at", "last_refresh_at", "updated_at", "failures", "wait"}
 
 // holds compares an answer of this version with one of the released version. It returns an
 // error if something is missing or has another value. New fields and elements are allowed.
