@@ -14,6 +14,7 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/input/clean"
+	"github.com/grantd/grantd/internal/outgoing"
 	"github.com/grantd/grantd/internal/waitwords"
 	"github.com/grantd/grantd/wire"
 )
@@ -117,9 +118,12 @@ func (c *connection) open(ctx context.Context, in *input) (*client.Client, error
 func explain(in *input, err error) error {
 	var answer *client.Error
 	op, _ := errors.AsType[*net.OpError](err)
+	diagnosis, _ := outgoing.Diagnose(err, outgoing.TrustNode)
 	switch {
 	case op != nil && op.Op == "proxyconnect":
-		return fmt.Errorf("%w; does the proxy run that HTTPS_PROXY, HTTP_PROXY or GRANTD_OUTGOING_PROXY names?", err)
+		return in.explainProxy(err)
+	case diagnosis.Hop == outgoing.HopCertificate:
+		return fmt.Errorf("%w; %s", err, diagnosis.Text)
 	case errors.Is(err, syscall.ECONNREFUSED):
 		return fmt.Errorf("%w; is the node running, and is --addr right?", err)
 	case errors.As(err, &answer) && answer.Code == wire.CodeUnauthorized:
@@ -141,6 +145,9 @@ func baseURL(addr string) (*url.URL, error) {
 	addr = clean.Bare(addr)
 	if !strings.Contains(addr, "://") {
 		host, _, err := net.SplitHostPort(addr)
+		if err != nil && strings.Contains(addr, "/") {
+			return nil, usagef("address %q has no scheme; begin it with https://", addr)
+		}
 		if err != nil {
 			return nil, usagef("address %q has no port; %s", addr, want)
 		}

@@ -112,8 +112,12 @@ func (s *settings) Set(text string) error {
 		s.wrong = usagef("--set: write field=value")
 	case name == "client_secret":
 		s.wrong = usagef("--set: a client secret is never taken from the command line; put it into $%s", envClientSecret)
-	case name == "scope_descriptions":
+	case name == "scope_descriptions", name == "dpop_key":
 		s.wrong = usagef("--set: %s is not a field of the catalogue; send it with PUT /v1/integrations/{id}", name)
+	case name == "branding":
+		s.wrong = usagef("--set: branding is not a field of the catalogue; use --logo-url and --color")
+	case name == "client_key", name == "client_certificate":
+		s.wrong = usagef("--set: %s is not a field of the catalogue; use --%s-file", name, strings.ReplaceAll(name, "_", "-"))
 	case slices.Contains(wire.NewIntegrationFields(), name):
 		s.wrong = usagef("--set: %s is not a field of the catalogue; use --%s", name, strings.ReplaceAll(name, "_", "-"))
 	}

@@ -3,13 +3,16 @@ package cli
 import (
 	"cmp"
 	"context"
+	"crypto/x509"
 	"encoding/json"
+	"encoding/pem"
 	"flag"
 	"fmt"
 	"maps"
 	"reflect"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/input/clean"
@@ -319,6 +322,12 @@ func (o *putFlags) clearFields(n *wire.NewIntegration) error {
 			clear()
 			continue
 		}
+		switch name {
+		case "client_certificate":
+			return usagef("--clear: to remove the client certificate, give --client-key-file without --client-certificate-file")
+		case "client_key":
+			return usagef("--clear: %s can be replaced, but not removed", name)
+		}
 		if !slices.Contains(known, name) {
 			if near := nearest.Name(name, known); near != "" {
 				return usagef("--clear: there is no field %s; did you mean %s?", name, near)
@@ -356,6 +365,18 @@ func showIntegration(in *input, asJSON bool, i wire.Integration) error {
 	if i.Tenant != "" {
 		rows = slices.Insert(rows, 1, []string{"tenant", i.Tenant}, []string{"replaces", i.Replaces})
 	}
+	if i.ClientKeySet {
+		rows = append(rows, []string{"client key", "stored"})
+	}
+	if c := firstCertificate(i.ClientCertificate); c != nil {
+		expiry := c.NotAfter.UTC().Format(whenLayout)
+		validity := "expires "
+		if time.Now().After(c.NotAfter) {
+			validity = "expired "
+			in.warn([]string{"the client certificate expired at " + expiry + ", so servers may refuse it; give a new one with --client-certificate-file"})
+		}
+		rows = append(rows, []string{"client certificate", c.Subject.String() + ", " + validity + expiry})
+	}
 	if m := i.MCP; m != nil {
 		rows = append(rows, []string{"mcp server", m.URL}, []string{"mcp resource", m.Resource}, []string{"authorization server", m.AuthorizationServer}, []string{"client", m.Client})
 	}
@@ -373,6 +394,16 @@ func showIntegration(in *input, asJSON bool, i wire.Integration) error {
 		rows = append(rows, []string{name, string(i.Settings[name])})
 	}
 	return show(in.Stdout, asJSON, i, rows...)
+}
+
+// firstCertificate returns the first certificate of a chain in PEM, or nil.
+func firstCertificate(chain string) *x509.Certificate {
+	block, _ := pem.Decode([]byte(chain))
+	if block == nil {
+		return nil
+	}
+	c, _ := x509.ParseCertificate(block.Bytes) // The node has checked it.
+	return c
 }
 
 // incidentRows describes an integration's latest incident. i may be nil.

@@ -5,7 +5,9 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/grantd/grantd/tests/selfsigned"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -53,6 +55,9 @@ func TestChangesThatCannotBeAreNotSent(t *testing.T) {
 		"integrations put new":                                           "--provider is missing, or --mcp-url in its place: there is no integration new yet",
 		"integrations put new --provider custom":                         "--client-id is missing",
 		"integrations put demo --clear scops":                            "--clear: there is no field scops; did you mean scopes?",
+		"integrations put demo --clear client_certificate":               "give --client-key-file without --client-certificate-file",
+		"integrations put demo --clear client_key":                       "can be replaced, but not removed",
+		"integrations put demo --set client_certificate=null":            "use --client-certificate-file",
 		"integrations put demo --clear nonsense":                         "--clear: there is no field nonsense",
 		"integrations put demo --clear token_ulr":                        "--clear: there is no field token_ulr; did you mean token_url?",
 		"integrations rotate-secret demo":                                "no client secret; set $GRANTD_CLIENT_SECRET, or use --secret-stdin",
@@ -97,5 +102,18 @@ func TestTwoOperatorsAtOnceLoseNothing(t *testing.T) {
 	})
 	if err != nil || i.DisplayName != "Acme" || strings.Join(i.Scopes, " ") != "api" || !i.ClientSecretSet || len(i.ScopeDescriptions) != 2 || i.Settings["token_url"] == nil {
 		t.Errorf("got %+v, %v", i, err)
+	}
+}
+
+func TestAClientCertificateIsShownWithItsExpiry(t *testing.T) {
+	for year, want := range map[int]string{2001: "CN=app, expired 2001-02-03", 2201: "CN=app, expires 2201-02-03"} {
+		var i wire.Integration
+		i.ClientCertificate = selfsigned.Until(t, "app", time.Date(year, 2, 3, 0, 0, 0, 0, time.UTC)).PEM
+		var stdout, stderr strings.Builder
+		err := showIntegration(&input{Env: Env{Stdout: &stdout, Stderr: &stderr}}, false, i)
+		warned := stderr.Len() > 0
+		if err != nil || !strings.Contains(stdout.String(), want) || warned != (year == 2001) {
+			t.Errorf("%d: %v\n%s%s", year, err, &stdout, &stderr)
+		}
 	}
 }

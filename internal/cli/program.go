@@ -103,7 +103,7 @@ func openLocalProxy(ctx context.Context, in *input, conn *connection, accounts [
 	if err != nil {
 		return nil, err
 	}
-	o := localproxy.Options{Client: c, Environ: in.Environ, TTL: ttl, Failed: func(err error) { report(in.Env, in.path, explain(in, err)) }}
+	o := localproxy.Options{Client: c, Environ: in.Environ, Upstream: in.upstream(), TTL: ttl, Failed: func(err error) { report(in.Env, in.path, explain(in, err)) }}
 	roleOf := ""
 	for _, name := range accounts {
 		account, err := c.Account(ctx, name)

@@ -63,6 +63,7 @@ func TestUsageErrorsExitWithTwoAndSayWhat(t *testing.T) {
 		{"seal rewrap --to file://a --finish", "give one of --to and --finish"},
 		{"cluster remove n3 n4", `unexpected argument "n4"`},
 		{"cluster remove n3 --timeout -1s", "--timeout -1s must be more than 0"},
+		{"cluster --addr nowhere/grants", `address "nowhere/grants" has no scheme; begin it with https://`},
 		{"cluster --addr nowhere", `address "nowhere" has no port; write host:port or http(s)://host:port`},
 		{"cluster --addr ftp://a:1", `address "ftp://a:1" is not valid`},
 		{"cluster --addr grants.example.com:443", "no API key; set $GRANTD_KEY"},

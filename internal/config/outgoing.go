@@ -1,7 +1,9 @@
 package config
 
 import (
+	"crypto/x509"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 
@@ -59,4 +61,22 @@ func (k *checker) outgoing(o Outgoing) {
 	if slices.ContainsFunc(o.NoProxy, func(entry string) bool { return strings.Contains(entry, "://") }) {
 		k.bad("outgoing.no_proxy", "has a URL; write only its host, such as sso.example.com")
 	}
+}
+
+// certFileWarnings reports an SSL_CERT_FILE that adds no authority, which crypto/x509 silently ignores.
+func certFileWarnings(environ []string) []string {
+	for _, variable := range environ {
+		file, ok := strings.CutPrefix(variable, "SSL_CERT_FILE=")
+		if !ok || file == "" {
+			continue
+		}
+		content, err := os.ReadFile(file)
+		if err != nil {
+			return []string{"SSL_CERT_FILE adds no authority: " + err.Error()}
+		}
+		if !x509.NewCertPool().AppendCertsFromPEM(content) {
+			return []string{"SSL_CERT_FILE adds no authority: " + file + " must have certificates in PEM, without a byte order mark or indentation"}
+		}
+	}
+	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"sync"
 	"sync/atomic"
+	"time"
 )
 
 // Certificates are what one integration adds to TLS. They apply to servers, never to a proxy.
@@ -57,6 +58,16 @@ func present(c *tls.Certificate) func(*tls.CertificateRequestInfo) (*tls.Certifi
 	}
 }
 
+// hasExpired reports whether a certificate, which may be nil, has expired. It is presented all the
+// same, because servers that pin a certificate ignore its dates.
+func hasExpired(c *tls.Certificate) bool {
+	if c == nil || len(c.Certificate) == 0 {
+		return false
+	}
+	leaf, err := x509.ParseCertificate(c.Certificate[0])
+	return err == nil && time.Now().After(leaf.NotAfter)
+}
+
 // copyRoots returns a copy of roots, or of the system's if roots is nil.
 func copyRoots(roots *x509.CertPool) *x509.CertPool {
 	if roots != nil {
@@ -99,7 +110,7 @@ func (t *Transport) With(c Certificates) http.RoundTripper {
 		delete(v.all, v.order[0]) // Its connections end by the idle timeout.
 		v.order = v.order[1:]
 	}
-	variant := &Transport{Transport: t.Clone(), proxy: t.proxy, dialer: t.dialer}
+	variant := &Transport{Transport: t.Clone(), proxy: t.proxy, dialer: t.dialer, client: c.Client}
 	c.addTo(variant.TLSClientConfig)
 	v.all[key] = variant
 	v.order = append(v.order, key)

@@ -8,6 +8,7 @@ import (
 	"net/netip"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/grantd/grantd/tests/selfsigned"
 )
@@ -26,6 +27,7 @@ func TestDifferentCertificatesShareNoConnection(t *testing.T) {
 		}
 	})
 	clients := map[string]*tls.Certificate{"anna": selfsigned.New(t, "anna").TLS, "otto": selfsigned.New(t, "otto").TLS, "nobody": nil}
+	clients["expired"] = selfsigned.Until(t, "expired", time.Now().Add(-time.Hour)).TLS
 	other := selfsigned.New(t, "127.0.0.1")
 	for _, protocol := range []string{"HTTP/1.1", "HTTP/2.0"} {
 		tr := open(t, thisMachine)
@@ -75,11 +77,15 @@ func TestARefusedClientCertificateIsNamed(t *testing.T) {
 	authority := selfsigned.New(t, "127.0.0.1")
 	server := authority.Serve(t, tls.RequireAndVerifyClientCert, nil)
 	for _, http2 := range []bool{false, true} {
-		for _, client := range []*tls.Certificate{nil, selfsigned.New(t, "stranger").TLS} {
+		for client, want := range map[*tls.Certificate]string{
+			nil:                               "check the integration's client_certificate",
+			selfsigned.New(t, "stranger").TLS: "check the integration's client_certificate",
+			selfsigned.Until(t, "old", time.Now().Add(-time.Hour)).TLS: "client_certificate has expired",
+		} {
 			tr := open(t, thisMachine)
 			tr.Protocols.SetHTTP2(http2)
 			err := get(t, tr.With(Certificates{Authorities: authority.PEM, Client: client}), server.URL)
-			if d, _ := Diagnose(err, TrustIntegration); !strings.Contains(d.Text, "client_certificate") { // The alert does not always arrive.
+			if d, _ := Diagnose(err, TrustIntegration); !strings.Contains(d.Text, want) { // The alert does not always arrive.
 				t.Errorf("%v: %+v", err, d)
 			}
 		}

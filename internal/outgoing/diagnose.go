@@ -55,9 +55,9 @@ func Diagnose(err error, trust string) (d Diagnosis, ok bool) {
 	case record.Conn != nil: // It is set only if the server's first bytes were not TLS.
 		d = Diagnosis{Hop: HopCertificate, Text: "the server does not speak TLS; check the scheme and port of its address"}
 	case op != nil && refusesClientCertificate(op):
-		d = Diagnosis{Hop: HopCertificate, ClientRefused: true, Text: "the server demands a client certificate, and got none that it accepts" + clientCertificateAdvice(trust)}
+		d = Diagnosis{Hop: HopCertificate, ClientRefused: true, Text: "the server demands a client certificate, and got none that it accepts" + clientCertificateAdvice(err, trust)}
 	case errors.Is(err, errAfterCertificateRequest):
-		d = Diagnosis{Hop: HopServer, Text: errAfterCertificateRequest.Error() + clientCertificateAdvice(trust)}
+		d = Diagnosis{Hop: HopServer, Text: errAfterCertificateRequest.Error() + clientCertificateAdvice(err, trust)}
 	case op == nil || op.Op != "dial":
 		return Diagnosis{}, false
 	case errors.Is(err, syscall.ECONNREFUSED):
@@ -96,9 +96,14 @@ func certificateFault(err error, trust string) string {
 // reset the connection. It does not prove that the server has refused the certificate.
 var errAfterCertificateRequest = errors.New("the connection ended after the server had asked for a client certificate")
 
-func clientCertificateAdvice(trust string) string {
+var errClientExpired = errors.New("the integration's client_certificate has expired")
+
+func clientCertificateAdvice(err error, trust string) string {
 	if trust != TrustIntegration {
 		return "" // Only integrations have client certificates.
+	}
+	if errors.Is(err, errClientExpired) {
+		return "; " + errClientExpired.Error()
 	}
 	return "; check the integration's client_certificate"
 }
@@ -115,20 +120,24 @@ func refusesClientCertificate(op *net.OpError) bool {
 
 // proxyError is a failure at a forward proxy.
 type proxyError struct {
-	status int   // of the proxy's answer, or 0
-	cause  error // why there was no answer
+	status  int   // of the proxy's answer, or 0
+	cause   error // why there was no answer
+	noBasic bool  // the proxy offers authentication schemes, but not Basic
 }
 
 // Error returns a text as that of a [Diagnosis].
 func (e *proxyError) Error() string {
 	const setting = "outgoing.proxy or HTTPS_PROXY"
+	const exceptions = "NO_PROXY, or for a node in outgoing.no_proxy"
 	switch {
+	case e.status == http.StatusProxyAuthRequired && e.noBasic:
+		return "the outgoing proxy does not offer Basic authentication (407), and grantd supports neither NTLM nor Kerberos; have the proxy allow Basic, or this machine's address"
 	case e.status == http.StatusProxyAuthRequired:
 		return "the outgoing proxy demands a valid user and password (407); check them in " + setting
 	case e.status >= http.StatusInternalServerError:
-		return fmt.Sprintf("the outgoing proxy could not reach the host (%d); see the proxy's log, or list the host in outgoing.no_proxy", e.status)
+		return fmt.Sprintf("the outgoing proxy could not reach the host (%d); see the proxy's log, or list the host in %s", e.status, exceptions)
 	case e.status != 0:
-		return fmt.Sprintf("the outgoing proxy refuses the host (%d); have it allowed there, or list it in outgoing.no_proxy", e.status)
+		return fmt.Sprintf("the outgoing proxy refuses the host (%d); have it allowed there, or list it in %s", e.status, exceptions)
 	case isOutOfFiles(e.cause):
 		return outOfFiles
 	case has[*net.DNSError](e.cause):

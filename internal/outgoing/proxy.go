@@ -33,6 +33,17 @@ func ReadVariables(environ []string) Variables {
 	return Variables{https: model.NewSecret(get("HTTPS_PROXY")), http: model.NewSecret(get("HTTP_PROXY")), noProxy: get("NO_PROXY")}
 }
 
+// Check returns an error if a variable is not the URL of a proxy.
+func (v Variables) Check() error {
+	if _, err := parseProxyURL(v.https); err != nil {
+		return fmt.Errorf("HTTPS_PROXY %w", err)
+	}
+	if _, err := parseProxyURL(v.http); err != nil {
+		return fmt.Errorf("HTTP_PROXY %w", err)
+	}
+	return nil
+}
+
 // Proxy says which requests go through a forward proxy. With the zero value, none does.
 type Proxy struct {
 	https, http *url.URL // by the scheme of the request; nil: direct
@@ -117,8 +128,8 @@ func (p Proxy) config() *httpproxy.Config {
 	return c
 }
 
-// via returns the proxy for a request to target, or nil if the request goes directly.
-func (p Proxy) via(target *url.URL) *url.URL {
+// Via returns the proxy for a request to target, or nil if the request goes directly.
+func (p Proxy) Via(target *url.URL) *url.URL {
 	if p.choose == nil {
 		return nil
 	}

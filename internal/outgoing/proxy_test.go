@@ -48,7 +48,7 @@ func TestSettingsOverrideVariables(t *testing.T) {
 		target, _ := url.Parse(c.target)
 		for name, p := range map[string]Proxy{"the node": p, "a library": newProxy(t, "", nil, exported...)} {
 			got := ""
-			if via := p.via(target); via != nil {
+			if via := p.Via(target); via != nil {
 				got = via.Host
 			}
 			if got != c.want || strings.Contains(fmt.Sprintf("%v %#v", p, p), "hush") {

@@ -52,6 +52,7 @@ type Transport struct {
 	*http.Transport
 	proxy    Proxy
 	dialer   *dialer
+	client   *tls.Certificate // nil: none
 	variants variants
 	tunnels  tunnelPool
 }
@@ -91,6 +92,9 @@ func (t *Transport) RoundTrip(req *http.Request) (*http.Response, error) {
 	var asked atomic.Bool
 	res, err := t.send(req.WithContext(context.WithValue(req.Context(), askedKey{}, &asked)))
 	if err != nil && asked.Load() && !isTimeout(err) && req.Context().Err() == nil {
+		if hasExpired(t.client) {
+			err = fmt.Errorf("%w: %w", errClientExpired, err)
+		}
 		return nil, fmt.Errorf("%w: %w", errAfterCertificateRequest, err)
 	}
 	return res, err
@@ -98,7 +102,7 @@ func (t *Transport) RoundTrip(req *http.Request) (*http.Response, error) {
 
 // send sends a request directly or through the proxy.
 func (t *Transport) send(req *http.Request) (*http.Response, error) {
-	via := t.proxy.via(req.URL)
+	via := t.proxy.Via(req.URL)
 	if via == nil {
 		return t.Transport.RoundTrip(req)
 	}
@@ -139,7 +143,7 @@ func (t *Transport) forward(req *http.Request) (*http.Response, error) {
 func (o Options) Reach(ctx context.Context, u *url.URL) error {
 	d := newDialer(o)
 	address := addressOf(u)
-	if o.Proxy.via(u) != nil {
+	if o.Proxy.Via(u) != nil {
 		return d.checkProxied(ctx, address)
 	}
 	host, port, err := splitAddress(address)

@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"regexp"
 	"strings"
 	"time"
 
@@ -119,19 +120,27 @@ func connect(conn net.Conn, user *url.Userinfo, address string) error {
 	return tunnelRefusal(res)
 }
 
+var basicChallenge = regexp.MustCompile(`(?i)(^|,)\s*basic\b`)
+
+// refusal returns the error for a proxy's own answer.
+func refusal(res *http.Response) error {
+	challenges := strings.Join(res.Header.Values("Proxy-Authenticate"), ",")
+	return &proxyError{status: res.StatusCode, noBasic: challenges != "" && !basicChallenge.MatchString(challenges)}
+}
+
 // tunnelRefusal returns an error if a proxy's answer to CONNECT opens no tunnel.
 func tunnelRefusal(res *http.Response) error {
 	if res.StatusCode/100 == 2 {
 		return nil
 	}
-	return &proxyError{status: res.StatusCode}
+	return refusal(res)
 }
 
 // forwardingRefusal returns an error if the answer to a forwarded request is recognizably the proxy's
 // own. Nobody may read such an answer: Squid's error pages quote the request with the proxy's password.
 func forwardingRefusal(res *http.Response) error {
 	if res.StatusCode == http.StatusProxyAuthRequired || res.Header.Get("X-Squid-Error") != "" {
-		return &proxyError{status: res.StatusCode}
+		return refusal(res)
 	}
 	return nil
 }

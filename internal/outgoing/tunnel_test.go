@@ -85,7 +85,7 @@ func TestAnOldTunnelGetsNoRequest(t *testing.T) {
 
 func TestFailuresOfTheProxyNameIt(t *testing.T) {
 	p, o := company(t, httptest.NewServer)
-	for status, want := range map[int]string{403: "refuses the host (403)", 407: "password (407)", 502: "could not reach the host (502)"} {
+	for status, want := range map[int]string{403: "refuses the host (403); have it allowed there, or list it in NO_PROXY", 407: "password (407)", 502: "could not reach the host (502)"} {
 		p.Refuse(status)
 		for _, address := range outside {
 			wantHop(t, get(t, open(t, o), address), HopProxy, want)
@@ -93,8 +93,18 @@ func TestFailuresOfTheProxyNameIt(t *testing.T) {
 	}
 	hangsUp := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }))
 	defer hangsUp.Close()
+	offering := func(challenges ...string) string {
+		s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			w.Header()["Proxy-Authenticate"] = challenges
+			w.WriteHeader(http.StatusProxyAuthRequired)
+		}))
+		t.Cleanup(s.Close)
+		return s.URL
+	}
 	for setting, want := range map[string]string{
 		p.URL:                                   "password (407)",
+		offering("Negotiate", "NTLM"):           "does not offer Basic",
+		offering("NTLM", "basic realm=x"):       "password (407)",
 		hangsUp.URL:                             "check that the proxy runs",
 		"gate.example":                          "proxy's name",
 		"socks5://gate.example":                 "proxy's name",

@@ -101,12 +101,16 @@ func (e *ConnectError) Error() string { return e.Err.Error() }
 // Unwrap returns the error that was diagnosed.
 func (e *ConnectError) Unwrap() error { return e.Err }
 
-// withHop returns err as a ConnectError if it shows a hop. The request may have had a connection even
-// then, because the transport dials again for some requests whose connection breaks.
+// withHop returns err as a ConnectError if it shows a hop, or if there was no connection. Even with
+// a hop there may have been one, because the transport dials again for some requests whose connection breaks.
 func withHop(err error, connected bool) error {
 	diagnosis, ok := outgoing.Diagnose(err, outgoing.TrustIntegration)
 	if !ok {
-		return err
+		noAnswer := errors.Is(err, ErrUnreachable) || errors.Is(err, ErrTimeout)
+		if connected || !noAnswer {
+			return err
+		}
+		diagnosis = outgoing.Diagnosis{Hop: outgoing.HopServer, Text: "no connection was established; check the server and its TLS, and the outgoing proxy if there is one"}
 	}
 	return &ConnectError{Diagnosis: diagnosis, MaybeSent: connected && !diagnosis.ClientRefused, Err: err}
 }

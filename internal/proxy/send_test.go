@@ -4,6 +4,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
+	"io"
 	"net/http"
 	"testing"
 
@@ -26,5 +27,14 @@ func TestAFailedSecondHandshakeDoesNotProveThatNothingWasSent(t *testing.T) {
 	err := withHop(&tls.CertificateVerificationError{Err: x509.UnknownAuthorityError{}}, true)
 	if failed, ok := errors.AsType[*ConnectError](err); !ok || !failed.MaybeSent {
 		t.Errorf("got %#v", err)
+	}
+}
+
+func TestARequestWithoutAConnectionWasNotSent(t *testing.T) {
+	for _, connected := range []bool{false, true} {
+		failed, ok := errors.AsType[*ConnectError](withHop(unreachable(t.Context(), io.EOF), connected))
+		if notSent := ok && !failed.MaybeSent; notSent == connected {
+			t.Errorf("connected: %v, not sent: %v", connected, notSent)
+		}
 	}
 }

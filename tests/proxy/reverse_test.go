@@ -35,7 +35,7 @@ func (s site) startNginx(t *testing.T) {
 func (s site) startHAProxy(t *testing.T) {
 	changes := []string{"n1:8420", s.node, "bind :8420", "bind " + s.addr + " ssl crt " + s.pem + " alpn h2,http/1.1"}
 	if s.path != "" {
-		changes = append(changes, "default_backend nodes", "use_backend nodes if { path_beg "+s.path+"/ }")
+		changes = append(changes, "default_backend nodes", "use_backend nodes if { path "+s.path+" } || { path_beg "+s.path+"/ }")
 	}
 	config := regexp.MustCompile(`server n[23].*`).ReplaceAllString(balancer.Shipped(t, "haproxy.cfg", changes...), "")
 	balancer.Start(t, s.addr, "haproxy", "-db", "-f", rig.TempFile(t, config))
@@ -67,6 +67,9 @@ func TestBehindAReverseProxy(t *testing.T) {
 			balancer.AddAccount(g, api.URL)
 
 			balancer.Caller{URL: g.URL + "/v1/proxy/acme/crm", Key: g.Key, TLS: trust}.Check(t)
+			if _, err := g.Page(t.Context(), "", ""); err != nil {
+				t.Errorf("the public URL itself: %v", err)
+			}
 			checkLongImport(t, g)
 			checkCommands(t, g, api.URL)
 			for _, path := range []string{"/metrics", "/%6detrics", s.path + "/metrics"} {

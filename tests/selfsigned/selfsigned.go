@@ -27,6 +27,12 @@ type Certificate struct {
 // New returns a certificate for a client's name or a server's IP address.
 func New(t testing.TB, name string) Certificate {
 	t.Helper()
+	return Until(t, name, time.Now().Add(time.Hour))
+}
+
+// Until is like [New], but the certificate is valid for the two hours before expiry.
+func Until(t testing.TB, name string, expiry time.Time) Certificate {
+	t.Helper()
 	must := func(err error) {
 		if err != nil {
 			t.Fatal(err)
@@ -34,7 +40,7 @@ func New(t testing.TB, name string) Certificate {
 	}
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	must(err)
-	template := &x509.Certificate{Subject: pkix.Name{CommonName: name}, NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().Add(time.Hour)}
+	template := &x509.Certificate{Subject: pkix.Name{CommonName: name}, NotBefore: expiry.Add(-2 * time.Hour), NotAfter: expiry}
 	if ip := net.ParseIP(name); ip != nil {
 		template.IPAddresses = []net.IP{ip}
 	}

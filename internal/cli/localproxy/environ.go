@@ -36,8 +36,8 @@ func getenv(environ []string, names ...string) string {
 	return ""
 }
 
-// userProxy returns the proxy that the user has set for an address; nil: none.
-func userProxy(environ []string) func(*url.URL) (*url.URL, error) {
+// UserProxy returns the proxy that the user has set for an address; nil: none.
+func UserProxy(environ []string) func(*url.URL) (*url.URL, error) {
 	c := httpproxy.Config{
 		HTTPProxy:  getenv(environ, "HTTP_PROXY", "http_proxy", "ALL_PROXY", "all_proxy"),
 		HTTPSProxy: getenv(environ, "HTTPS_PROXY", "https_proxy", "ALL_PROXY", "all_proxy"),
@@ -47,7 +47,7 @@ func userProxy(environ []string) func(*url.URL) (*url.URL, error) {
 }
 
 // lead returns the variables that lead a program to the proxy at addr. The user's NO_PROXY
-// is not among them, because it could name the host of an API: see [userProxy].
+// is not among them, because it could name the host of an API: see [UserProxy].
 func (p *Proxy) lead(addr string) []string {
 	var direct []string
 	for _, name := range []string{"localhost", "127.0.0.1", "::1"} {

@@ -31,6 +31,8 @@ type Options struct {
 	Accounts []wire.Account
 	// Environ is the environment that the program would have without the proxy.
 	Environ []string
+	// Upstream chooses the proxy for requests that do not go through grantd, as [UserProxy] does.
+	Upstream func(*url.URL) (*url.URL, error)
 	// TTL is how long the certificates of the proxy are valid.
 	TTL time.Duration
 	// Failed is called when a request got no answer from its host. It may be called
@@ -42,8 +44,7 @@ type Options struct {
 type Proxy struct {
 	Options
 	hosts     map[string]*host // by hostPort
-	upstream  func(*url.URL) (*url.URL, error)
-	transport *http.Transport // for requests that do not go through grantd
+	transport *http.Transport  // for requests that do not go through grantd
 	direct    *httputil.ReverseProxy
 	server    *http.Server
 	folder    string // of the certificates
@@ -62,11 +63,11 @@ const headerTimeout = time.Minute
 
 // Open starts a proxy. Close it.
 func Open(o Options) (*Proxy, error) {
-	p := &Proxy{Options: o, password: rand.Text(), upstream: userProxy(o.Environ)}
+	p := &Proxy{Options: o, password: rand.Text()}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	p.transport = http.DefaultTransport.(*http.Transport).Clone()
 	p.transport.DisableCompression = true // answers stay as they are
-	p.transport.Proxy = func(r *http.Request) (*url.URL, error) { return p.upstream(r.URL) }
+	p.transport.Proxy = func(r *http.Request) (*url.URL, error) { return p.Upstream(r.URL) }
 	p.direct = p.reverse(p.transport, p.unreached)
 	p.server = p.newServer(p)
 	if err := p.start(); err != nil {
@@ -182,10 +183,13 @@ func unchanged(pr *httputil.ProxyRequest) {
 	}
 }
 
-// unreached is fail for hosts that are not reached through grantd. It does not wrap the error,
-// which says nothing about grantd.
+// unreached is fail for hosts that are not reached through grantd. It wraps only errors of the
+// user's proxy, because others would be taken for failures to reach grantd.
 func (p *Proxy) unreached(w http.ResponseWriter, r *http.Request, err error) {
-	p.fail(w, r, fmt.Errorf("%s was not reached: %v", r.URL.Host, err))
+	if op, ok := errors.AsType[*net.OpError](err); !ok || op.Op != opProxyConnect {
+		err = errors.New(err.Error())
+	}
+	p.fail(w, r, fmt.Errorf("%s was not reached: %w", r.URL.Host, err))
 }
 
 // fail answers a request that got no answer, and reports why.

@@ -16,6 +16,8 @@ import (
 const (
 	established = "HTTP/1.1 200 Connection established\r\n\r\n"
 	dialTimeout = 30 * time.Second
+	// opProxyConnect is how net/http marks a failure to connect to a proxy.
+	opProxyConnect = "proxyconnect"
 )
 
 // tunnel answers a CONNECT request with a connection to the host itself.
@@ -58,7 +60,7 @@ func pass(to, from net.Conn, end func()) {
 // first: nothing if another proxy is on the way, which answers the request itself.
 func (p *Proxy) dial(r *http.Request, to *url.URL) (conn net.Conn, answer string, err error) {
 	direct := &net.Dialer{Timeout: dialTimeout}
-	via, err := p.upstream(to)
+	via, err := p.Upstream(to)
 	switch {
 	case err != nil:
 		return nil, "", err
@@ -78,7 +80,7 @@ func (p *Proxy) dial(r *http.Request, to *url.URL) (conn net.Conn, answer string
 		return conn, established, err
 	}
 	if err != nil {
-		return nil, "", err
+		return nil, "", &net.OpError{Op: opProxyConnect, Net: "tcp", Err: err}
 	}
 	ask := &http.Request{Method: http.MethodConnect, URL: &url.URL{Opaque: to.Host}, Host: to.Host, Header: r.Header.Clone()}
 	ask.Header.Del("Proxy-Authorization")

@@ -21,7 +21,9 @@ var (
 // texts, such as JSON or a block that is broken, stay as they are.
 func PEM(s string) string {
 	s = Text(s)
-	if first, _ := pem.Decode([]byte(s)); strings.HasPrefix(s, "{") || first != nil && strings.HasPrefix(s, pemBegin) {
+	begun, readable := strings.Count(s, pemBegin), countBlocks([]byte(s))
+	isFile := readable > 0 && strings.HasPrefix(s, pemBegin)
+	if strings.HasPrefix(s, "{") || isFile && readable == begun {
 		return s
 	}
 	if file, err := base64.StdEncoding.DecodeString(Joined(Bare(s))); err == nil && strings.Contains(string(file), pemBegin) {
@@ -35,8 +37,16 @@ func PEM(s string) string {
 		}
 		file = append(file, pem.EncodeToMemory(&pem.Block{Type: block[1], Bytes: content})...)
 	}
-	if file == nil {
+	if file == nil || isFile && countBlocks(file) != begun {
 		return s
 	}
 	return Text(string(file))
+}
+
+// countBlocks returns how many blocks encoding/pem reads. It skips the others without an error.
+func countBlocks(file []byte) (n int) {
+	for block, rest := pem.Decode(file); block != nil; block, rest = pem.Decode(rest) {
+		n++
+	}
+	return n
 }

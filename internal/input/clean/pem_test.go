@@ -21,6 +21,7 @@ func TestPEMIsReadAsPeopleStoreIt(t *testing.T) {
 		for _, stored := range []string{
 			file, breaks(`\n`), breaks(`\r\n`), breaks(`\\n`), breaks(" "), breaks(""), breaks("\r"), breaks("\n    "), `"` + file + `"`,
 			"PRIVATE_KEY=" + strconv.Quote(file), strings.ReplaceAll(strconv.Quote(file), "/", `\/`), "Bag Attributes\n    localKeyID: 01\n" + file,
+			strings.ReplaceAll(file, "-----BEGIN", "\ufeff-----BEGIN"), strings.ReplaceAll(file, "-----BEGIN", "  -----BEGIN"),
 			encoded, `"` + encoded + `"`, encoded[:76] + "\n" + encoded[76:],
 		} {
 			n := wire.NewIntegration{ClientKey: wire.Secret(stored), ClientCertificate: stored}
@@ -31,6 +32,7 @@ func TestPEMIsReadAsPeopleStoreIt(t *testing.T) {
 	}
 	for _, text := range []string{
 		"", "generate", "generate:ES256", "aHVudGVyMg==", `{"private_key":` + strconv.Quote(block("PRIVATE KEY")) + "}", block("PRIVATE KEY")[:90],
+		block("CERTIFICATE") + block("CERTIFICATE")[:90],
 		"-----BEGIN CERTIFICATE-----\r\nAAAA\r\n-----END CERTIFICATE-----", `-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\nAAAA\n-----END RSA PRIVATE KEY-----`,
 	} {
 		n := wire.NewIntegration{ClientKey: wire.Secret(text)}

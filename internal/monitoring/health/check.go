@@ -152,10 +152,14 @@ func checkMisconfigured(f *Facts) (all []Finding) {
 		if f.UsesKeys[in.Integration] {
 			problem = "does not work with its present settings"
 		}
+		do := "grantd integrations show " + in.Integration
+		if in.Reason == "address_refused" {
+			do = "if its private address is meant, allow it in outgoing.allow; " + do
+		}
 		all = append(all, Finding{
 			Check: "misconfigured", Integration: in.Integration, Since: in.Since, Reason: in.Reason, Condition: in.Condition,
 			Text: fmt.Sprintf("%s %s%s: %s", in.Integration, problem, since(in.Since, f.Now), cmp.Or(in.Reason, "its settings cannot be used")),
-			Do:   "grantd integrations show " + in.Integration,
+			Do:   do,
 		})
 	}
 	return all

@@ -21,3 +21,12 @@ func TestAProviderIsNotBlamedForRequestsThatDidNotReachIt(t *testing.T) {
 		}
 	}
 }
+
+func TestARefusedAddressNamesTheSetting(t *testing.T) {
+	for reason, want := range map[string]bool{"address_refused": true, "invalid_client": false} {
+		found := checkMisconfigured(&Facts{Misconfigured: []Misconfigured{{Integration: "crm", Reason: reason}}})
+		if strings.Contains(found[0].Do, "outgoing.allow") != want {
+			t.Errorf("%s: %+v", reason, found)
+		}
+	}
+}
