@@ -41,7 +41,8 @@ func tenantsVerify() command {
 				return fmt.Errorf("%s: %w", in.arg(), err)
 			}
 			rows := [][]string{
-				{"unchanged", "yes"}, {"tenant", receipt.Tenant}, {"user", receipt.User}, {"deleted", when(receipt.DeletedAt)}, {"signed with", by.String()},
+				{"unchanged", "yes"}, {"tenant", receipt.Tenant}, {"user", receipt.User}, {"deleted", when(receipt.DeletedAt)},
+				{"grants", counts(receipt.Grants)}, {"signed with", by.String()},
 			}
 			for _, r := range receipt.Remains {
 				label := "remains"

@@ -62,10 +62,30 @@ func OpenJSON(file []byte, p Purpose, v any) (Public, error) {
 	if len(s.Document) == 0 || len(s.Signature.Value) == 0 {
 		return Public{}, errors.New("not a signed file: it has no document or no signature")
 	}
+	if !hasOnlySignedMembers(file) {
+		return Public{}, ErrForged
+	}
 	if err := s.Signature.PublicKey.Check(p, sha512.Sum512(canonical(s.Document)), s.Signature.Value); err != nil {
 		return Public{}, err
 	}
 	return s.Signature.PublicKey, json.Unmarshal(s.Document, v)
+}
+
+// hasOnlySignedMembers reports whether a JSON object has a document and a signature, and nothing else. Package
+// json would also take a second document, or one in other case, while another reader shows the unsigned one.
+func hasOnlySignedMembers(file []byte) bool {
+	d := json.NewDecoder(bytes.NewReader(file))
+	expected := map[json.Token]bool{"document": true, "signature": true}
+	_, err := d.Token()
+	for err == nil && d.More() {
+		name, _ := d.Token()
+		if !expected[name] {
+			return false
+		}
+		delete(expected, name)
+		err = d.Decode(new(json.RawMessage))
+	}
+	return err == nil
 }
 
 // canonical returns valid JSON as json.Marshal writes it: without white space, and with <, > and

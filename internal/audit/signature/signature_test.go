@@ -47,6 +47,8 @@ func TestSignedFilesSurviveFormattingButNoChange(t *testing.T) {
 	var got report
 	for _, c := range []struct{ what, from, to string }{
 		{"the content", `"count":12`, `"count":13`},
+		{"the case of a member", `{"document":`, `{"document":{"count":13},"Document":`},
+		{"the number of documents", `{"document":`, `{"document":{"count":13},"document":`},
 		{"the key", key.Public().String(), other.Public().String()},
 	} {
 		changed := strings.Replace(string(file), c.from, c.to, 1)
