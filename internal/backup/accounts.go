@@ -6,7 +6,10 @@ import (
 	"math/rand/v2"
 	"time"
 
+	"github.com/grantd/grantd/actors/protocol"
+	"github.com/grantd/grantd/actors/schedule"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry"
 	"github.com/grantd/grantd/storage"
 )
 
@@ -64,35 +67,56 @@ func (r *restorer) markAll(ctx context.Context, s *Offline, made time.Time, one 
 	}
 }
 
-// mark marks accounts as restored, and spreads their next refreshes.
+// mark marks accounts as restored, and disconnects those of deleted tenants and users.
 func (r *restorer) mark(s *Offline, page []model.Account, made time.Time, one *Restored) error {
 	var entries [][]byte
 	for i := range page {
 		before := &page[i]
 		one.Accounts++
-		after := before.Restore(made, r.began.Add(rand.N(r.within)))
-		if c := before.Claim; c != nil && r.answered[c.Attempt] {
-			after.AwaitAnswer(*c)
-		}
+		var change model.Change
 		switch {
-		case !before.MayRefresh():
-			continue
-		case after.Restored == model.RestoredWaiting:
-			one.Waiting++
+		case before.State != model.StateDisconnected && r.deleted.Covers(before.Ref, before.User, made):
+			change = r.disconnected(before)
+		case before.MayRefresh():
+			change = r.marked(before, made, one)
 		default:
-			one.Unchecked++
+			continue
 		}
 		_, rev, err := s.Account(before.Ref)
 		if err != nil {
 			return err
 		}
-		entry, err := storage.Encode(model.Change{Ref: before.Ref, Expect: rev, Before: before, After: after, Lines: []model.Line{{
-			At: r.began.UTC(), What: model.WhatRestored, Detail: cmp.Or(r.why, "from the data of "+made.UTC().Format(time.RFC3339)), Generation: after.Generation,
-		}}})
+		change.Ref, change.Expect, change.Before = before.Ref, rev, before
+		entry, err := storage.Encode(change)
 		if err != nil {
 			return err
 		}
 		entries = append(entries, entry)
 	}
 	return s.Commit(entries...)
+}
+
+// marked returns the change that marks an account and plans its next refresh, and counts the account in one.
+func (r *restorer) marked(before *model.Account, made time.Time, one *Restored) model.Change {
+	after := before.Restore(made, r.began.Add(rand.N(r.within)))
+	if c := before.Claim; c != nil && r.answered[c.Attempt] {
+		after.AwaitAnswer(*c)
+	}
+	if after.Restored == model.RestoredWaiting {
+		one.Waiting++
+	} else {
+		one.Unchecked++
+	}
+	return model.Change{After: after, Lines: []model.Line{{
+		At: r.began.UTC(), What: model.WhatRestored, Detail: cmp.Or(r.why, "from the data of "+made.UTC().Format(time.RFC3339)), Generation: after.Generation,
+	}}}
+}
+
+// disconnected returns the change that destroys an account's tokens before a node could hand one out. The first
+// deletion has revoked the grant, and a quiet cluster would wait for its provider in vain.
+func (r *restorer) disconnected(before *model.Account) model.Change {
+	d := protocol.NewDraft(before, schedule.Planner{Integration: &registry.Integration{ID: before.Integration}, Now: r.began.UTC()}, "")
+	d.Disconnect(model.RevokeNever)
+	d.Finish()
+	return d.Change
 }

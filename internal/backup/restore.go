@@ -16,6 +16,7 @@ import (
 	"github.com/grantd/grantd/cluster/placement"
 	"github.com/grantd/grantd/envelope"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/erasure"
 	"github.com/grantd/grantd/internal/registry"
 	"github.com/grantd/grantd/storage"
 )
@@ -156,6 +157,8 @@ type restorer struct {
 	answered map[string]bool
 	// why is the detail of the line in each account's history; empty: the time of the data.
 	why string
+	// deleted are the tenants and users that are deleted again.
+	deleted erasure.Set
 
 	mu     sync.Mutex
 	done   Restored
@@ -277,6 +280,7 @@ func (r *restorer) verify(ctx context.Context, kv *Offline) error {
 
 // deleteAgain applies deletions and withdrawals that are newer than the data.
 func (r *restorer) deleteAgain(ctx context.Context, kv *Offline) (err error) {
+	var subjects []erasure.Subject
 	for _, d := range r.cfg.Deleted.Customers {
 		applied, err := registry.DeleteAgain(ctx, kv, d)
 		if err != nil {
@@ -284,8 +288,10 @@ func (r *restorer) deleteAgain(ctx context.Context, kv *Offline) (err error) {
 		}
 		if applied {
 			r.done.Deleted = append(r.done.Deleted, d.String())
+			subjects = append(subjects, erasure.Subject{Tenant: d.Tenant, User: d.User})
 		}
 	}
+	r.deleted = erasure.NewSet(subjects...)
 	sealer := envelope.New(r.cfg.KEK, registry.Keysets{KV: kv})
 	r.done.Access, err = registry.WithdrawAgain(ctx, kv, sealer, r.cfg.Deleted.Secrets)
 	return err

@@ -201,6 +201,10 @@ func TestDeletedTenantDoesNotComeBack(t *testing.T) {
 	if _, _, err := db.Group(MetaGroup).Get([]byte("keyset/acme")); !errors.Is(err, storage.ErrNotFound) {
 		t.Errorf("the tenant's keys are there: %v", err)
 	}
+	a, _, err := db.Group(0).Account(model.Ref{Tenant: "acme", ID: "0-0"})
+	if err != nil || a.State != model.StateDisconnected || a.RefreshToken != nil || done.Waiting > 0 {
+		t.Errorf("its account is %s, and %d wait for a refresh: %v", a.State, done.Waiting, err)
+	}
 }
 
 func TestBackupOfAnotherSignerIsNotRestored(t *testing.T) {

@@ -328,19 +328,3 @@ func TestProxiedStreamEndsWithItsKey(t *testing.T) {
 		}
 	})
 }
-
-// A restored copy is quiet, so a deletion that waited for a provider would leave the customer's data readable.
-func TestDeletionThatARestoreRepeatsAsksNoProvider(t *testing.T) {
-	t.Parallel()
-	synctest.Test(t, func(t *testing.T) {
-		a := aloneApplication(t, false)
-		grant, core := a.connect("ann", "mail"), a.c.Core("n1")
-		_, err := registry.DeleteAgain(t.Context(), core.Member.KV(), registry.Deleted{Tenant: nodetest.Tenant, User: "ann", At: time.Now()})
-		a.must(err)
-		a.c.Await(5*time.Minute, "the deletion", func() bool { return core.Registry.CheckOpenUser(nodetest.Tenant, "ann") == nil })
-		_, err = a.api("n1", backendKey).Account(t.Context(), "acme/mail")
-		if client.CodeOf(err) != wire.CodeNotFound || !a.c.Provider.GrantAlive(grant) {
-			t.Errorf("the account gets %v, and the provider was asked: %v", err, !a.c.Provider.GrantAlive(grant))
-		}
-	})
-}

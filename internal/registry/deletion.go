@@ -95,7 +95,7 @@ func DeletedTenants(kv KV) (all []Deleted, err error) {
 // notes that the tenant is being deleted: once the cluster runs, it removes the rest. A backup
 // that is newer has the record of the deletion, and nothing is changed.
 //
-// A user has no keys of their own, so their secrets stay readable until the cluster runs and removes them.
+// A user has no keys of their own, so the caller must destroy their secrets.
 func DeleteAgain(ctx context.Context, kv KV, d Deleted) (applied bool, err error) {
 	r := Registry{kv: kv}
 	// The record of a tenant's deletion also stands for its users who were deleted before.

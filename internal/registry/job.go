@@ -40,8 +40,8 @@ type Job struct {
 	// request; see [Job.IsOpen].
 	Open bool `json:"open,omitempty"`
 
-	// Restored is set for a deletion that a restore repeats. The first one has revoked the grants, so this one asks
-	// no provider, and can finish in a quiet cluster.
+	// Restored is set for a deletion that a restore repeats. The first one has revoked the grants, so this one waits
+	// for no provider, and can finish in a quiet cluster.
 	Restored bool `json:"restored,omitempty"`
 	// Removed are the ids of a deleted user's accounts, until their copies are erased.
 	Removed []string `json:"removed,omitempty"`

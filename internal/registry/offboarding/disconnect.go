@@ -59,8 +59,6 @@ func (o *Offboarding) end(ctx context.Context, j registry.Job, ref model.Ref) er
 	lines, err := o.historySince(ctx, ref, j.AskedAt)
 	switch {
 	case err != nil:
-	case j.Restored:
-		_, err = o.Accounts().Disconnect(ctx, ref, model.RevokeNever)
 	case j.Deletes():
 		_, err = o.Accounts().Disconnect(ctx, ref, model.RevokeAuto) // other tenants and users keep grants that they share
 	case !model.ConnectedSince(lines, j.AskedAt):

@@ -121,11 +121,16 @@ func (o *Offboarding) erase(ctx context.Context, jobs []registry.Job, caughtUp *
 func (o *Offboarding) withoutRevoking(ctx context.Context, jobs []registry.Job) (ready []registry.Job, err error) {
 	revoking, err := o.Copies.Revoking(ctx, subjectsOf(jobs))
 	for i, j := range jobs {
-		if !slices.Contains(revoking, i) || time.Since(j.AskedAt) >= 2*model.RevocationRetryPeriod {
+		if !slices.Contains(revoking, i) || !waitsForProviders(j) {
 			ready = append(ready, j)
 		}
 	}
 	return ready, err
+}
+
+// waitsForProviders reports whether a deletion still waits for tokens that no account holds.
+func waitsForProviders(j registry.Job) bool {
+	return !j.Restored && time.Since(j.AskedAt) < 2*model.RevocationRetryPeriod
 }
 
 func subjectsOf(jobs []registry.Job) []erasure.Subject {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry"
@@ -110,7 +109,7 @@ func (o *Offboarding) finish(ctx context.Context, j registry.Job, w *work) error
 	if err != nil {
 		return err
 	}
-	if used && time.Since(j.AskedAt) < 2*model.RevocationRetryPeriod { // such as an answer of a provider on its way to an account
+	if used && waitsForProviders(j) { // such as an answer of a provider on its way to an account
 		w.rest()
 		return nil
 	}
