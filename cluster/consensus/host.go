@@ -32,8 +32,9 @@ type Host struct {
 	opened        chan struct{}                       // capacity 1: a group was opened
 	exports       chan struct{}                       // capacity exportsAtOnce: see snapshots.turn
 	voting        voting
-	leaseTimeouts atomic.Uint64 // see ReadLeaseTimeouts
-	counts        chan struct{} // capacity 1: see Group.recount
+	purgeFailure  atomic.Pointer[purgeFailure] // nil: the last purge has succeeded
+	leaseTimeouts atomic.Uint64                // see ReadLeaseTimeouts
+	counts        chan struct{}                // capacity 1: see Group.recount
 
 	// shards has the groups of accounts by number. It can be read without locking mu,
 	// but is written under it.

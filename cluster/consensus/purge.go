@@ -49,10 +49,38 @@ func (h *Host) RunPurges(ctx context.Context, repeatAfter time.Duration) {
 	for pause := purgeLook; retry.Sleep(ctx, pause); {
 		var err error
 		pause, err = h.purgeIfDue(ctx, repeatAfter)
+		h.notePurge(err)
 		if err != nil && ctx.Err() == nil {
 			h.cfg.Logger.Error("erased data could not be removed from this node's files", "err", err, "next_try_in", pause)
 		}
 	}
+}
+
+// purgeFailure is the last error of the purges that have failed in a row, and the time of the first.
+type purgeFailure struct {
+	err   error
+	since time.Time
+}
+
+func (h *Host) notePurge(err error) {
+	if err == nil {
+		h.purgeFailure.Store(nil)
+		return
+	}
+	failure := &purgeFailure{err: err, since: time.Now()}
+	if before := h.purgeFailure.Load(); before != nil {
+		failure.since = before.since
+	}
+	h.purgeFailure.Store(failure)
+}
+
+// PurgeTrouble returns why and since when erased data cannot be removed from this node's files. why is empty if
+// nothing is wrong.
+func (h *Host) PurgeTrouble() (why string, since time.Time) {
+	if failure := h.purgeFailure.Load(); failure != nil {
+		return failure.err.Error(), failure.since
+	}
+	return "", since
 }
 
 // purgeIfDue returns the pause before its next call.

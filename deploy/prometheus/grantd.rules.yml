@@ -160,6 +160,14 @@ groups:
           summary: 'Scheduled backups have failed for {{ $value | humanizeDuration }}'
           runbook: docs/monitoring.md#backups-fail
 
+      - alert: GrantdErasureStuck
+        expr: max(grantd_findings{check="erasure"}) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: A node cannot remove the data of a deleted tenant or user from its files
+          runbook: docs/monitoring.md#erased-data-stays-in-files
+
       - alert: GrantdOutgoingProxyFails
         expr: max(grantd_findings{check="outgoing_proxy"}) > 0
         for: 10m

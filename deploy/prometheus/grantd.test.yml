@@ -106,6 +106,7 @@ tests:
       - {series: 'grantd_quiet{instance="a"}', values: '1x60'}
       - {series: 'grantd_findings{instance="a",check="adoption",integration="xero"}', values: '1x60'}
       - {series: 'grantd_findings{instance="a",check="outgoing_proxy"}', values: '1x60'}
+      - {series: 'grantd_findings{instance="a",check="erasure"}', values: '1x60'}
       - {series: 'grantd_findings{instance="a",check="hand_back",integration="xero"}', values: '1x60'}
       - {series: 'grantd_findings{instance="a",check="credentials",integration="xero"}', values: '1x60'}
       - {series: 'grantd_findings{instance="a",check="ending",integration="xero"}', values: '1x60'}
@@ -136,6 +137,7 @@ tests:
           - {labels: '{alertname="GrantdKeyRotationStuck"}', value: 1}
           - {labels: '{alertname="GrantdAdoptionUnfinished"}', value: 1}
           - {labels: '{alertname="GrantdOutgoingProxyFails"}', value: 1}
+          - {labels: '{alertname="GrantdErasureStuck"}', value: 1}
           - {labels: '{alertname="GrantdHandBackUnfinished"}', value: 1}
           - {labels: '{alertname="GrantdIntegrationPaused"}', value: 1}
           - {labels: '{alertname="GrantdNodeDowngraded"}', value: 1}

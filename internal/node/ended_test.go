@@ -328,3 +328,20 @@ func TestProxiedStreamEndsWithItsKey(t *testing.T) {
 		}
 	})
 }
+
+func TestStatusReportsAPurgeThatFails(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		a := aloneApplication(t, false)
+		for _, record := range []string{"damaged", "{}"} {
+			a.must(node.SaveLocal(a.c.Core("n1"), "purged", record))
+			time.Sleep(11 * time.Minute)
+			status, err := a.api("n1", backendKey).Status(t.Context())
+			a.must(err)
+			reported := slices.ContainsFunc(status.Findings, func(f wire.Finding) bool { return f.Check == "erasure" })
+			if reported != (record == "damaged") {
+				t.Errorf("with the record %q, the findings are %+v", record, status.Findings)
+			}
+		}
+	})
+}

@@ -84,6 +84,11 @@ func WholeAPI(core *Core, apis http.RoundTripper) http.Handler {
 	return n.api(Options{Logger: slog.New(slog.DiscardHandler)})
 }
 
+// SaveLocal writes a record of one node alone.
+func SaveLocal(core *Core, name, value string) error {
+	return core.db.Local().Save(name, []byte(value))
+}
+
 // Store writes the record of a new account, and reports whether this node owns its shard.
 func Store(ctx context.Context, core *Core, a model.Account) (owned bool, err error) {
 	entry, err := storage.Encode(model.Change{Ref: a.Ref, After: a})

@@ -122,6 +122,7 @@ func (core *Core) ownReport(context.Context, uint16, struct{}) (health.Report, e
 	r.DiskFree, r.DiskSize, _ = core.db.Disk()
 	r.DamagedLogs = core.db.DamagedLogs()
 	r.Rotation, r.RotationSince = core.Rotation.Trouble()
+	r.Purge, r.PurgeSince = core.host.PurgeTrouble()
 	r.Proxy, r.ProxySince = core.outgoingProxy.Trouble()
 	r.KEK, r.KEKSince = core.kekCheck.LastFailure()
 	if s := core.backups.scheduled.Load(); s != nil {

@@ -53,6 +53,9 @@ type Report struct {
 	// nothing is wrong.
 	Proxy      string    `json:"proxy,omitempty"`
 	ProxySince time.Time `json:"proxy_since,omitzero"`
+	// Purge says why erased data stays in the node's files, and PurgeSince since when; empty: nothing is wrong.
+	Purge      string    `json:"purge,omitempty"`
+	PurgeSince time.Time `json:"purge_since,omitzero"`
 	// Backup says why the cluster is not backed up, and BackupSince since when; empty: nothing is
 	// wrong, or another node makes the backups.
 	Backup      string    `json:"backup,omitempty"`
