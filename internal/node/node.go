@@ -128,7 +128,6 @@ func (n *Node) start(ctx context.Context, o Options) error {
 	if n.outgoing, err = o.Config.Outgoing.Options(); err != nil {
 		return err
 	}
-	o.Logger.Info("outgoing connections", "route", n.outgoing.Proxy.String())
 	if n.traces, err = openTraces(ctx, o); err != nil {
 		return fmt.Errorf("traces: %w", err)
 	}
@@ -155,6 +154,7 @@ func (n *Node) start(ctx context.Context, o Options) error {
 	})
 	n.gateway = core.newGateway(n.proxy, o.Version)
 	n.scheduleBackups(store, o.Config.Backup)
+	o.Logger.Info("outgoing connections", "route", n.outgoing.Proxy.String())
 	n.setHandler(n.api(o))
 	n.running.add(stageServing, n.stopServing)
 	return nil
