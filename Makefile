@@ -82,7 +82,7 @@ servers:
 
 .PHONY: sim
 sim: ## simulate crashes at every write to the disk, and SEEDS random lives, from FIRST on, of a node, of clusters and of their copies
-	SIM_ALL=1 GRANTS=5000 SEEDS=$(SEEDS) FIRST=$(FIRST) $(GO) test -timeout 24h ./tests/sim
+	GOGC=400 SIM_ALL=1 GRANTS=5000 SEEDS=$(SEEDS) FIRST=$(FIRST) $(GO) test -timeout 24h ./tests/sim
 
 .PHONY: chaos
 chaos: ## as root: break a cluster of real processes in every way, RUNS times; FAULT=killed
@@ -92,22 +92,43 @@ chaos: ## as root: break a cluster of real processes in every way, RUNS times; F
 products: ## as root: install real products, and take accounts through their life cycle; ONLY=gitea, RECORD=1
 	$(GO) test -v -count 1 -timeout 2h -run 'TestLifeCycle/$(ONLY)' ./tests/products -live $(if $(RECORD),-update)
 
-.PHONY: soak
-soak: sim chaos products ## run for hours what is long by nature: many random lives, many faults and kills of real processes
+SOAK_PARTS := sim chaos products soak-kills soak-cluster soak-kubernetes soak-packages soak-outside
+
+# A part that fails does not stop the others. The last lines name each such part.
+.PHONY: soak $(SOAK_PARTS)
+soak: ## as root: run for hours what is long by nature: sim, chaos, products and the soak- targets
+	@failed=; \
+	for part in $(SOAK_PARTS); do $(MAKE) --no-print-directory $$part FIRST=$(FIRST) || failed+=" $$part"; done; \
+	for part in $$failed; do echo "FAILED; repeat it with: make $$part FIRST=$(FIRST) SEEDS=$(SEEDS) RUNS=$(RUNS)"; done; \
+	[[ -z $$failed ]]
+
+# As in the suites, a test whose program is missing fails.
+$(SOAK_PARTS): export TEST_PROGRAMS := all
+$(SOAK_PARTS): export GOFLAGS := $(TEST_GOFLAGS)
+$(filter-out sim,$(SOAK_PARTS)): deps
+
+soak-kills: ## kill a node 100 times, and during the revocation of 10,000 grants
 	KILL_SEED=$(FIRST) KILLS=100 GRANTS=10000 $(GO) test -v -count 1 -timeout 12h ./tests/kill
-	CLUSTER_LONG=1 GRANTS=5000 $(GO) test -v -count 1 -timeout 1h -run 'TestLostNodesThatReturnEndNoGrant$$' ./tests/cluster
-	CLUSTER_LONG=1 $(GO) test -v -count 1 -timeout 1h -run 'TestEveryRecordSurvivesMixedVersions$$|TestNodesAreUpgradedOneByOne$$|TestRawValuesAreMendedByAnImport$$|TestAccountsAreFoundByFactsAcrossVersions$$' ./tests/cluster
-	dir=$$(mktemp -d) && echo "pictures of all pages: $$dir" && GRANTD_PICTURES=$$dir GRANTD_ALL_PICTURES=$$dir $(GO) test -count 1 -timeout 1h -run 'TestPicturesOfTheManual$$' ./tests/pages
+
+soak-cluster: ## test clusters of real processes at length, with upgrades from all releases
+	CLUSTER_LONG=1 GRANTS=5000 $(GO) test -v -count 1 -timeout 2h ./tests/cluster
+
+soak-kubernetes: ## as root: follow the manual's page on Kubernetes
 	KUBERNETES_LONG=1 $(GO) test -v -count 1 -timeout 1h ./tests/kubernetes
+
+soak-packages: ## run the random tests beside the code with many seeds
 	$(GO) test -count 1 -timeout 2h -run TestTablesOfFrameworks ./internal/moving/accountfile -tables.seeds 500
-	$(GO) test -count 1 -timeout 2h -run TestDamageAnywhere ./storage -damage.places 100 -damage.seed 0
+	$(GO) test -count 1 -timeout 2h -run TestDamageAnywhere ./storage -damage.places 100 -damage.seed $(FIRST)
 	$(GO) test -count 1 -run TestCrashInAnyStepOfAReplacement ./cluster/consensus -replacement.seed $(FIRST)
 	$(GO) test -count 1 -timeout 2h -run TestWhatWasEndedStaysEnded ./internal/node -ending.seeds $(SEEDS)
-	$(GO) test -count 1 -run TestEntriesReadForEachAccount ./actors -backlog.entries 1000000
+	$(GO) test -count 1 -run TestEntriesReadForEachAccount ./actors/schedule -backlog.entries 1000000
 	$(GO) test -count 1 -timeout 2h -run TestNoGrantIsLostWhileAccountsChangeSides ./internal/cli -sides.seeds $(SEEDS)
+
+soak-outside: ## test with more outside programs: all pages in a browser, a firewall, MCP clients, Ruby and PHP
+	@scripts/setup soak
+	dir=$$(mktemp -d) && echo "pictures of all pages: $$dir" && GRANTD_PICTURES=$$dir GRANTD_ALL_PICTURES=$$dir $(GO) test -count 1 -timeout 1h -run 'TestPicturesOfTheManual$$' ./tests/pages
 	FIREWALL_FOR=5m $(GO) test -v -count 1 -timeout 1h -run 'TestFirewallLosesNobody$$' ./tests/grants
 	MCP_ALL_CLIENTS=1 $(GO) test -v -count 1 -timeout 1h -run 'TestAgentsAskToConnect$$' ./tests/mcp
-	@scripts/setup soak
 	$(GO) test -v -count 1 -timeout 1h -run 'TestGeneratedClientsOfOtherLanguages$$' ./tests/sdk -languages.all
 
 .PHONY: pictures
