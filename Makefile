@@ -36,10 +36,14 @@ help: ## list the targets
 	@echo
 	@$(GO) run ./scripts/suites
 
-# Like a release, the program has no cgo and no information for debuggers. That saves a quarter of a first build.
+# The program and its tests are compiled like a release, without cgo and without information for debuggers.
+# That saves a quarter of a first build, and all three share the build cache, in every clone.
+export CGO_ENABLED ?= 0
+export GOFLAGS := -trimpath -gcflags=all=-dwarf=false -ldflags=-w $(shell $(GO) env GOFLAGS)
+
 .PHONY: build
 build: ## build bin/grantd
-	CGO_ENABLED=0 $(GO) build -gcflags=all=-dwarf=false -ldflags=-w -o bin/grantd ./cmd/grantd
+	$(GO) build -o bin/grantd ./cmd/grantd
 
 .PHONY: version
 version: ## copy the number in VERSION to the program, the clients, the chart and openapi.json
@@ -55,12 +59,7 @@ release: ## write programs, packages and container images to dist
 
 .PHONY: check-release
 check-release: ## as root: install and use the files in dist; needs make deps and lintian
-	RELEASE=$(CURDIR)/dist TEST_PROGRAMS=all $(GO) test -trimpath -count 1 -timeout 30m -v ./tests/release
-
-# The build cache then serves every clone, and programs lack only what debuggers need.
-TEST_GOFLAGS := -trimpath -ldflags=-w $(GOFLAGS)
-help test: export GOFLAGS := $(TEST_GOFLAGS)
-test-%: export GOFLAGS := $(TEST_GOFLAGS)
+	RELEASE=$(CURDIR)/dist TEST_PROGRAMS=all $(GO) test -count 1 -timeout 30m -v ./tests/release
 
 .PHONY: test
 test: test-go ## run the tests that need Go alone; ONLY=TestName
@@ -104,7 +103,6 @@ soak: ## as root: run for hours what is long by nature: sim, chaos, products and
 
 # As in the suites, a test whose program is missing fails.
 $(SOAK_PARTS): export TEST_PROGRAMS := all
-$(SOAK_PARTS): export GOFLAGS := $(TEST_GOFLAGS)
 $(filter-out sim,$(SOAK_PARTS)): deps
 
 soak-kills: ## kill a node 100 times, and during the revocation of 10,000 grants

@@ -28,7 +28,7 @@ func (r *release) build(platform string) (program, error) {
 	}
 	p := program{os: system, arch: arch, path: filepath.Join(r.work, system+"-"+arch, "grantd")}
 	fmt.Println("building for", platform)
-	env := []string{"CGO_ENABLED=0", "GOFLAGS=-trimpath", "GOOS=" + system, "GOARCH=" + arch}
+	env := []string{"CGO_ENABLED=0", "GOFLAGS=-trimpath -gcflags=all=-dwarf=false", "GOOS=" + system, "GOARCH=" + arch}
 	if _, err := output(env, "go", "build", "-buildvcs=true", "-ldflags=-s -w", "-o", p.path, "./cmd/grantd"); err != nil {
 		return program{}, err
 	}

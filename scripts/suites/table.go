@@ -54,7 +54,8 @@ var suites = []*suite{
 	{name: "lint", about: "gofmt, golangci-lint, actionlint and go mod tidy", command: "make --no-print-directory format golangci workflows tidy-check"},
 	{
 		name: "race", about: "the short tests of concurrent code, with the race detector", repeats: []string{"packages", "simulations"},
-		env:   append([]string{"GORACE=atexit_sleep_ms=0"}, lessGarbageCollection...), // Otherwise each process sleeps for a second at its end.
+		// The race detector needs cgo, and by default makes each process sleep for a second at its end.
+		env:   append([]string{"CGO_ENABLED=1", "GORACE=atexit_sleep_ms=0"}, lessGarbageCollection...),
 		flags: append([]string{"-race", "-short"}, oneProcessor...),
 		tests: []pattern{
 			"internal/node", "actors/...", "tests/sim", "cluster/...", "storage/...", "envelope/...", "wire/...", "client/...", "bench/...",

@@ -95,6 +95,9 @@ func goCommand(folder string, args ...string) (string, error) {
 	var problems strings.Builder
 	cmd := exec.Command("go", args...)
 	cmd.Dir, cmd.Stderr = folder, &problems
+	if slices.Contains(args, "-race") {
+		cmd.Env = append(cmd.Environ(), "CGO_ENABLED=1")
+	}
 	out, err := cmd.Output()
 	if err != nil {
 		return "", fmt.Errorf("%s: %w\n%s", cmd, err, &problems)

@@ -40,7 +40,7 @@ func GrantdBinary(t testing.TB) string {
 // slower, so it is for tests that make many requests at once.
 func Checked(t *testing.T) string {
 	t.Helper()
-	if cgo, _ := exec.Command("go", "env", "CGO_ENABLED").Output(); string(cgo) != "1\n" {
+	if _, err := exec.LookPath("gcc"); err != nil {
 		return GrantdBinary(t)
 	}
 	return process.Binary(t, "./cmd/grantd", "-race")
