@@ -29,6 +29,8 @@ type account struct {
 	provider *provider
 	told     witness.Ledger
 	history  witness.History // written by its caller, then by the final checks
+	// historyUntil is when the history was last read. An incident may schedule a retry while the nodes stop.
+	historyUntil time.Time
 
 	token wire.Token // the newest one that its caller got
 
@@ -192,6 +194,7 @@ func (l *load) refresh(ctx context.Context, rng *rand.Rand, a *account) error {
 // catchUp reads the new lines of the account's history.
 func (l *load) catchUp(ctx context.Context, rng *rand.Rand, a *account) error {
 	return l.either(ctx, rng, func(ctx context.Context, api *client.Client) error {
+		asked := time.Now()
 		page, err := api.History(ctx, a.name(), "", 256)
 		if err != nil {
 			return err
@@ -201,6 +204,7 @@ func (l *load) catchUp(ctx context.Context, rng *rand.Rand, a *account) error {
 				return err
 			}
 		}
+		a.historyUntil = asked
 		return nil
 	})
 }

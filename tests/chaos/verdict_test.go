@@ -149,7 +149,9 @@ func (tr *trial) judgeRepeats(a *account, requests []request) error {
 				rule = "I3"
 			}
 		case strict.OutcomeReplay, strict.OutcomeDead:
-			rule = "I4"
+			if again.Received.Before(a.historyUntil) && !a.history.SchedulesRetry(r.Received, again.Received) {
+				rule = "I4"
+			}
 		}
 		if rule == "I3" && impatient(a.integration, requests[:i+1], again.Received) {
 			return witness.Brokenf("I3: request %d was answered, and request %d came after it while the access token in hand still served:\n%s", r.Number, again.Number, tr.story(a, requests, r.Received, again.Received))

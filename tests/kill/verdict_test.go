@@ -159,7 +159,9 @@ func (tr *trial) checkRepeats(a *account, requests []strict.Request) error {
 				rule = "I3"
 			}
 		case strict.OutcomeReplay, strict.OutcomeDead:
-			rule = "I4"
+			if !a.history.SchedulesRetry(r.Received, again.Received) {
+				rule = "I4"
+			}
 		}
 		death, died := tr.deathBefore(again.Received)
 		switch {

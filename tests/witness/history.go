@@ -2,6 +2,7 @@ package witness
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
@@ -71,6 +72,14 @@ func (h History) Count(words ...model.What) (n int) {
 		}
 	}
 	return n
+}
+
+// SchedulesRetry reports whether an incident gave the account a retry between two times. That is the
+// exception to I4.
+func (h History) SchedulesRetry(from, to time.Time) bool {
+	return slices.ContainsFunc(h, func(l Line) bool {
+		return l.What == model.WhatRetryScheduled && !l.At.Before(from.Truncate(time.Millisecond)) && !l.At.After(to)
+	})
 }
 
 // CheckGenerations checks that exactly one line belongs to each generation: a record
