@@ -105,7 +105,7 @@ soak: ## as root: run for hours what is long by nature: sim, chaos, products and
 $(SOAK_PARTS): export TEST_PROGRAMS := all
 $(filter-out sim,$(SOAK_PARTS)): deps
 
-soak-kills: ## kill a node 100 times, and during the revocation of 10,000 grants
+soak-kills: ## kill a node 100 times at each step of a refresh, and during the revocation of 10,000 grants
 	KILL_SEED=$(FIRST) KILLS=100 GRANTS=10000 $(GO) test -v -count 1 -timeout 12h ./tests/kill
 
 soak-cluster: ## test clusters of real processes at length, with upgrades from all releases

@@ -13,9 +13,13 @@ import (
 	"github.com/grantd/grantd/internal/node"
 )
 
-// limitLikeCopy is the row for days that meet a limit of the design: after a restart, rotating grants that are
-// revoked in the order of the schedule look like a stale copy.
-const limitLikeCopy = "limit: like a copy"
+// These are the rows for days that meet a limit of the design, which docs/decide/reliability.md states.
+const (
+	// After a restart, rotating grants that are revoked in the order of the schedule look like a stale copy.
+	limitLikeCopy = "limit: like a copy"
+	// A tenant that is refused for longer than believedAfter, while others work, seems to have revoked its grants.
+	limitLikeRevocation = "limit: like a revocation"
+)
 
 const (
 	// meanDeadRequests is how many requests a dead grant may get on average. Beyond that, probedGrants of them
@@ -26,6 +30,10 @@ const (
 	fewRefused = 3
 	// mostLostInKill is how many grants the kill of one node may cost.
 	mostLostInKill = 4
+	// believedAfter is the least time from an account's first refusal to its last retry.
+	believedAfter = 30 * time.Minute
+	// In a recovery, rotating grants are refreshed mostLostInKill at a time, but in at most mostRounds rounds.
+	mostRounds = 1000
 )
 
 // verdict is the harm of one day, and its row in the table.
@@ -66,6 +74,8 @@ func (d *badDay) judge(ctx context.Context) verdict {
 		case goal == "" || d.trouble.measured:
 		case h.stranded == 0 && d.likeCopy:
 			v.row = limitLikeCopy
+		case h.stranded > 0 && d.trouble.ofTenant && requests.refusedFor(c.grant) >= believedAfter:
+			v.row = limitLikeRevocation
 		default:
 			missed[goal] = append(missed[goal], c)
 		}
@@ -95,11 +105,15 @@ func (d *badDay) judge(ctx context.Context) verdict {
 func (d *badDay) judgesAlone() bool { return d.api == nil && !d.edited }
 
 // recoveryGoal returns how soon after the trouble's end all living accounts must work. Saving grants comes before
-// speed, so there is time to retry the refused ones one after the other. If they are few, their budgets of
-// retries allow only rare probes.
+// speed, so there is time to retry the refused ones one after the other, and to pace those that a hold has kept
+// back. If few were refused, their budgets of retries allow only rare probes.
 func (d *badDay) recoveryGoal(requests dayRequests) time.Duration {
 	refused := len(requests.refusedGrants())
-	goal := d.trouble.recovery + time.Duration(refused)*d.latency
+	rounds := refused
+	if d.rotates && refused > 0 {
+		rounds = max(refused, min(d.size/mostLostInKill, mostRounds))
+	}
+	goal := d.trouble.recovery + time.Duration(rounds)*d.latency
 	if refused > 0 && refused <= fewRefused && !d.edited {
 		goal += d.refusing.To.Sub(d.refusing.From) / 2
 	}

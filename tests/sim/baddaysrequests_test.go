@@ -60,6 +60,17 @@ func (all dayRequests) refusedGrants() (grants []string) {
 	return grants
 }
 
+// refusedFor returns for how long the provider had refused a grant when it last did so.
+func (all dayRequests) refusedFor(grant string) time.Duration {
+	first := firstRefusals(all[grant])
+	for _, x := range slices.Backward(all[grant]) {
+		if isRefusal(x) {
+			return x.Got.Sub(first[len(first)-1].Got)
+		}
+	}
+	return 0
+}
+
 // endsAlone reports whether a grant was refused, and that refusal belongs to no others.
 func (all dayRequests) endsAlone(grant string) bool {
 	first := firstRefusals(all[grant])

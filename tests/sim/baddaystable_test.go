@@ -70,7 +70,7 @@ func (t harmTable) String() string {
 	var b strings.Builder
 	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	_, _ = fmt.Fprintln(w, "grantd / plain client\tdays\tfailed\tunserved s\tworst recovery s\tneeds_reauth\tlost alone\tended\tdead grants\trequests for them\tmost for one\tevents without incident")
-	for _, name := range append(names, limitLikeCopy) {
+	for _, name := range append(names, limitLikeCopy, limitLikeRevocation) {
 		if row, ok := t[name]; ok {
 			g, p := row.grantd, row.plain
 			_, _ = fmt.Fprintf(w, "%s\t%d\t%d\t%d / %d\t%s / %s\t%d\t%d\t%d / %d\t%d / %d\t%d / %d\t%d\t%d\n", name, row.days, row.failed,
