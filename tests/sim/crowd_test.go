@@ -89,7 +89,8 @@ func withCrowd(t *testing.T, r *rand.Rand, plan crowdPlan, story func(*crowd, co
 		}
 	}
 	var err error
-	if m := (MachineOptions{Shards: c.shards, Policy: c.policy}); c.nodes == 1 {
+	m := MachineOptions{Shards: c.shards, Policy: c.policy, MemTableBytes: 2 << 20}
+	if c.nodes == 1 {
 		c.World, err = NewWorld(p, m)
 	} else {
 		c.World, err = NewCluster(p, FleetOptions{Size: c.nodes}, m, nil)

@@ -178,7 +178,7 @@ func (m *Machine) begin(number int) (*process, error) {
 	core, err := node.Open(ctx, node.CoreConfig{
 		Name: m.name(), Dir: storeDir, FS: fs, Shards: m.o.Shards, KEK: m.kek, Catalog: m.wire.catalog, Policy: m.o.policy(),
 		Transport: &fence{wire: m.wire, process: p}, WebhookTransport: post{m.wire.subscriber, p}, Webhooks: m.o.Webhooks, Rotation: m.o.Rotation, Logger: m.log.logger(p.number), Failpoint: p.pass, Cluster: cluster,
-		Fatal: p.giveUp, Failed: p.fail,
+		Fatal: p.giveUp, Failed: p.fail, MemTableBytes: m.o.MemTableBytes,
 	})
 	switch {
 	case err != nil && m.fleet != nil: // a supervisor tries again

@@ -24,6 +24,8 @@ import (
 type MachineOptions struct {
 	Shards int
 	Policy actors.Policy
+	// MemTableBytes bounds the write-ahead log, which a disk in memory copies with every sync; 0: as in production.
+	MemTableBytes uint64
 	// Webhooks has the times and limits for webhook deliveries.
 	Webhooks webhook.Policy
 	// Rotation has the times for replacing keys.
