@@ -11,6 +11,8 @@ import (
 	"net/http/httptrace"
 	"sync/atomic"
 	"time"
+
+	"github.com/grantd/grantd/internal/outgoing"
 )
 
 // errTooLate ends a request that was not written before its deadline.
@@ -60,14 +62,31 @@ func newRequestTracker(ctx context.Context) *requestTracker {
 	ctx = f.deriveContext()
 	f.ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
 		// A second GetConn means that the attempt before it wrote nothing.
-		GetConn:          func(string) { f.traced.Store(true); f.wrote.Store(false); f.rewind() },
-		GotConn:          func(got httptrace.GotConnInfo) { f.traced.Store(true); f.conn.Store(&got.Conn); _ = f.checkDeadline() },
-		TLSHandshakeDone: func(_ tls.ConnectionState, err error) { f.noTLS.Store(err != nil) },
-		WroteHeaders:     func() { f.wrote.Store(true); f.hold() },
-		WroteRequest:     func(httptrace.WroteRequestInfo) { f.wrote.Store(true) },
+		GetConn:              func(string) { f.traced.Store(true); f.wrote.Store(false); f.rewind() },
+		GotConn:              f.gotConn,
+		TLSHandshakeDone:     func(_ tls.ConnectionState, err error) { f.noTLS.Store(err != nil) },
+		WroteHeaders:         func() { f.wrote.Store(true); f.hold() },
+		WroteRequest:         func(httptrace.WroteRequestInfo) { f.wrote.Store(true) },
+		GotFirstResponseByte: f.gotAnswer,
 	})
 	_ = f.checkDeadline() // ends one that is begun too late
 	return f
+}
+
+// gotConn makes sure that the request ends with its connection. Otherwise the kernel would deliver an abandoned
+// request when the network is back, after a second try has spent its refresh token.
+func (f *requestTracker) gotConn(got httptrace.GotConnInfo) {
+	f.traced.Store(true)
+	f.conn.Store(&got.Conn)
+	outgoing.ResetOnClose(got.Conn, true)
+	_ = f.checkDeadline()
+}
+
+// gotAnswer lets the connection be closed in order again, because the request has arrived.
+func (f *requestTracker) gotAnswer() {
+	if conn := f.conn.Load(); conn != nil {
+		outgoing.ResetOnClose(*conn, false)
+	}
 }
 
 // checkDeadline returns why the request must not be written any more, and ends it then.

@@ -64,7 +64,7 @@ func (d *dialer) dialThrough(ctx context.Context, via *url.URL, address string) 
 	return d.dialTunnel(ctx, via, address)
 }
 
-// dialProxy connects to an HTTP proxy. The operator has chosen it, so its address may be private.
+// dialProxy connects to a proxy. The operator has chosen it, so its address may be private.
 func (d *dialer) dialProxy(ctx context.Context, via *url.URL) (net.Conn, error) {
 	tcp := &net.Dialer{Resolver: d.resolver}
 	dial := tcp.DialContext
@@ -78,13 +78,22 @@ func (d *dialer) dialProxy(ctx context.Context, via *url.URL) (net.Conn, error) 
 	return conn, nil
 }
 
+// socksDialer is the SOCKS dialer of package proxy. Its DialContext would hide the socket from [ResetOnClose].
+type socksDialer interface {
+	DialWithConn(ctx context.Context, conn net.Conn, network, address string) (net.Addr, error)
+}
+
 func (d *dialer) dialSOCKS(ctx context.Context, via *url.URL, address string) (net.Conn, error) {
-	socks, err := proxy.FromURL(via, &net.Dialer{Resolver: d.resolver})
+	socks, err := proxy.FromURL(via, nil)
 	if err != nil {
 		return nil, &proxyError{cause: err}
 	}
-	conn, err := socks.(proxy.ContextDialer).DialContext(ctx, "tcp", address)
+	conn, err := d.dialProxy(ctx, via)
 	if err != nil {
+		return nil, err
+	}
+	if _, err := socks.(socksDialer).DialWithConn(ctx, conn, "tcp", address); err != nil {
+		_ = conn.Close()
 		return nil, &proxyError{cause: err}
 	}
 	return conn, nil
