@@ -54,6 +54,7 @@ func TestPortsStandStrangers(t *testing.T) {
 	}
 	ways := []func(*node) error{a.tls, a.raft, a.rpc, a.bytes, a.gossip, a.http}
 	for range rounds {
+		a.end() // Each round opens over a thousand sockets.
 		var all sync.WaitGroup
 		for _, n := range c.nodes {
 			all.Go(func() {
@@ -151,6 +152,7 @@ func (a *attack) end() {
 	for _, c := range a.open {
 		_ = c.Close()
 	}
+	a.open = nil
 }
 
 // within returns a context that limits one try.
