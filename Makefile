@@ -81,7 +81,7 @@ servers:
 
 .PHONY: sim
 sim: ## simulate crashes at every write to the disk, and SEEDS random lives, from FIRST on, of a node, of clusters and of their copies
-	GOGC=400 SIM_ALL=1 GRANTS=5000 SEEDS=$(SEEDS) FIRST=$(FIRST) $(GO) test -timeout 24h ./tests/sim
+	SIM_ALL=1 GRANTS=5000 SEEDS=$(SEEDS) FIRST=$(FIRST) $(GO) test -timeout 24h ./tests/sim
 
 .PHONY: chaos
 chaos: ## as root: break a cluster of real processes in every way, RUNS times; FAULT=killed
@@ -103,6 +103,7 @@ soak: ## as root: run for hours what is long by nature: sim, chaos, products and
 
 # As in the suites, a test whose program is missing fails.
 $(SOAK_PARTS): export TEST_PROGRAMS := all
+sim soak-packages: export GOGC := 400
 $(filter-out sim,$(SOAK_PARTS)): deps
 
 soak-kills: ## kill a node 100 times at each step of a refresh, and during the revocation of 10,000 grants

@@ -30,6 +30,7 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -60,6 +61,8 @@ type Options struct {
 
 	typed bool // texts are UTF-8, and what is not is no text
 }
+
+func (o *Options) mappedColumns() []string { return slices.Collect(maps.Values(o.Columns)) }
 
 // format is how a file is written.
 type format int
@@ -213,7 +216,7 @@ func (f *File) open(ctx context.Context) (records, error) {
 }
 
 func (f *File) unfold(table records) records {
-	u := unfold(table)
+	u := unfold(table, f.o.mappedColumns())
 	f.columns = u.own
 	return u
 }
@@ -287,12 +290,16 @@ func (f *File) Survey(ctx context.Context) error {
 	f.repeats = newRepeats(size)
 	last := uint64(0)
 	f.Numbered = true
+	var damage string // of the first row that has any; it can be why a column is missing
 	for row, err := range f.pass(ctx) {
 		if err != nil {
 			return err
 		}
 		f.Total++
 		f.tally.add(row, f.convert)
+		if row.damaged && damage == "" {
+			damage = fmt.Sprintf(". Besides, %s %d %v", f.Unit, row.Number, row.Problem)
+		}
 		if row.Problem == nil {
 			f.convert.digits[fieldTenant].learn(row.Account.Tenant)
 			f.convert.digits[fieldID].learn(row.Account.ID)
@@ -308,7 +315,7 @@ func (f *File) Survey(ctx context.Context) error {
 		return fmt.Errorf("%s has no rows with accounts", f.name)
 	}
 	if err := f.convert.check(); err != nil {
-		return fmt.Errorf("%s: %w", f.name, err)
+		return fmt.Errorf("%s: %w%s", f.name, err, damage)
 	}
 	f.tally.finish(f)
 	f.Unused, f.hasIDs = f.convert.unused(), f.convert.place(fieldID) >= 0

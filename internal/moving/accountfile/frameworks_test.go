@@ -28,7 +28,7 @@ func TestTablesOfFrameworks(t *testing.T) {
 				table := frameworkTable{schema: schema, form: form, grants: tokentable.Grants(r, 1+r.IntN(12), now)}
 				o := Options{Columns: maps.Clone(schema.Map), Zone: time.UTC, Integration: "crm"}
 				if err := table.check(t, o, true); err != nil {
-					t.Fatalf("seed %d, %s, %s: %v", seed, schema.Name, form.Name, err)
+					t.Errorf("seed %d, %s, %s: %v", seed, schema.Name, form.Name, err)
 				}
 				for _, field := range slices.Sorted(maps.Keys(o.Columns)) {
 					// Which column is the tenant is a decision, and no reader can know it.
@@ -40,7 +40,23 @@ func TestTablesOfFrameworks(t *testing.T) {
 					o.Zone = nil
 				}
 				if err := table.check(t, o, false); err != nil {
-					t.Fatalf("seed %d, %s, %s, with %v in the zone %v: %v", seed, schema.Name, form.Name, o.Columns, o.Zone, err)
+					t.Errorf("seed %d, %s, %s, with %v in the zone %v: %v", seed, schema.Name, form.Name, o.Columns, o.Zone, err)
+				}
+			}
+		}
+	}
+}
+
+// In a table of one row, no other row shows which columns there are.
+func TestTablesOfOneOddRow(t *testing.T) {
+	for name, refreshToken := range map[string]string{"no refresh token": "", "a bar in the token": "Atzr|IwEBIJ3kq8Zr5x0VmT7c"} {
+		grants := tokentable.Grants(rand.New(rand.NewPCG(1, 0)), 1, time.Date(2027, 1, 5, 9, 0, 0, 0, time.UTC))
+		grants[0].RefreshToken = refreshToken
+		for _, schema := range tokentable.Schemas {
+			for _, form := range tokentable.Forms {
+				table := frameworkTable{schema: schema, form: form, grants: grants}
+				if err := table.check(t, Options{Columns: schema.Map, Zone: time.UTC, Integration: "crm"}, true); err != nil {
+					t.Errorf("%s, %s, %s: %v", name, schema.Name, form.Name, err)
 				}
 			}
 		}
@@ -62,6 +78,9 @@ func (c frameworkTable) check(t *testing.T, o Options, complete bool) error {
 	if err != nil && !complete && strings.Contains(err.Error(), "--map") {
 		return nil
 	}
+	if err != nil && c.splits(c.grants[0]) && strings.Contains(err.Error(), "export the table as CSV") {
+		return nil
+	}
 	if err != nil {
 		return err
 	}
@@ -81,6 +100,11 @@ func (c frameworkTable) check(t *testing.T, o Options, complete bool) error {
 	return nil
 }
 
+// splits reports whether the form cannot tell a character of the grant's tokens from its separator.
+func (c frameworkTable) splits(g tokentable.Grant) bool {
+	return c.form.Splits && strings.Contains(g.AccessToken+g.RefreshToken, "|")
+}
+
 func (c frameworkTable) checkRow(f *File, row *Row, g tokentable.Grant, complete bool) error {
 	shown := fmt.Sprint(f.Summary(), row.Note, row.Problem, row.Account.Tenant, row.Account.ID)
 	for _, token := range []string{g.AccessToken, g.RefreshToken} {
@@ -90,7 +114,7 @@ func (c frameworkTable) checkRow(f *File, row *Row, g tokentable.Grant, complete
 	}
 	if row.Problem != nil {
 		cause := row.Problem.Error()
-		split := c.form.Splits && strings.Contains(g.AccessToken+g.RefreshToken, "|")
+		split := c.splits(g)
 		named := strings.Contains(cause, "column ") && (split || strings.Contains(cause, " --"))
 		if complete && !split || !named && !(cause == "there is no token" && f.Column(fieldAccessToken) == "") {
 			return fmt.Errorf("refused: %s", cause)
@@ -98,11 +122,13 @@ func (c frameworkTable) checkRow(f *File, row *Row, g tokentable.Grant, complete
 		return nil
 	}
 	got := row.Account.Credentials
+	// If JSON has no refresh token of Slack's bot, and no option names its tokens, the person's grant is the only one.
+	onlyPersons := !complete && g.RefreshToken == "" && got.AccessToken == "" && f.Column(fieldRefreshToken) == "user_refresh_token"
 	// What an account can do without may be missing if an option is forgotten, but it must not be wrong.
 	switch {
 	case row.Skipped != "", row.Account.Tenant != g.Tenant:
 		return fmt.Errorf("the tenant is %q; skipped: %q", row.Account.Tenant, row.Skipped)
-	case got.RefreshToken.Reveal() != g.RefreshToken:
+	case got.RefreshToken.Reveal() != g.RefreshToken && !onlyPersons:
 		return fmt.Errorf("the refresh token is %q, want %q", got.RefreshToken.Reveal(), g.RefreshToken)
 	case got.AccessToken.Reveal() != g.AccessToken && (complete || got.AccessToken != ""):
 		return fmt.Errorf("the access token is %q, want %q", got.AccessToken.Reveal(), g.AccessToken)

@@ -24,7 +24,8 @@ type entries struct {
 	header  []string
 	cells   []string // by position in header
 	root    map[string]*member
-	members int // in root and below
+	members int      // in root and below
+	mapped  []string // the members that --map names, which are columns even if they are always null
 	text    bytes.Buffer
 	decode  *jsontext.Decoder
 }
@@ -37,7 +38,7 @@ func openJSON(s *source, o *Options) (*entries, error) {
 	if err != nil {
 		return nil, err
 	}
-	e := &entries{root: map[string]*member{}, decode: jsontext.NewDecoder(bytes.NewReader(nil))}
+	e := &entries{root: map[string]*member{}, mapped: o.mappedColumns(), decode: jsontext.NewDecoder(bytes.NewReader(nil))}
 	buffered := bufio.NewReaderSize(r, maxRecord)
 	sample, err := buffered.Peek(maxRecord)
 	if err != nil && err != io.EOF {
@@ -345,11 +346,15 @@ func (e *entries) object(members map[string]*member, above string, depth int) er
 			err = e.object(m.below, m.path+".", depth+1)
 			continue
 		}
-		if value, err = e.decode.ReadValue(); err != nil || value.Kind() == 'n' {
-			continue
+		if value, err = e.decode.ReadValue(); err != nil {
+			return err
 		}
-		if m.at < 0 {
+		isNull := value.Kind() == 'n'
+		if m.at < 0 && (!isNull || slices.Contains(e.mapped, m.path)) {
 			m.at = e.column(m.path)
+		}
+		if isNull {
+			continue
 		}
 		if value.Kind() != '"' {
 			e.cells[m.at] = string(value)

@@ -32,9 +32,10 @@ type Row struct {
 	// the token.
 	TokenGroup uint64
 
-	wide  []string // all cells, if the row is refused for their number
-	cells []string // valid until the next row is read
-	raw   []byte
+	damaged bool     // it could not be split into cells
+	wide    []string // all cells, if the row is refused for their number
+	cells   []string // valid until the next row is read
+	raw     []byte
 }
 
 // Clone returns a copy that stays valid.
@@ -200,7 +201,7 @@ func (c *converter) row(r record, columns []string, comma byte) Row {
 	row := Row{Number: r.number, cells: r.cells, raw: r.raw}
 	c.warnings = c.warnings[:0]
 	if r.damage != "" {
-		row.Problem = &Problem{Text: r.damage}
+		row.Problem, row.damaged = &Problem{Text: r.damage}, true
 		return row
 	}
 	if r.raw == nil {

@@ -18,7 +18,7 @@ type unfolded struct {
 	all     entries              // has the names and the cells of all columns
 }
 
-func unfold(table records) *unfolded {
+func unfold(table records, mapped []string) *unfolded {
 	own := table.names()
 	hasRefreshToken := slices.ContainsFunc(own, func(column string) bool {
 		field, _ := fieldFor(column)
@@ -27,7 +27,7 @@ func unfold(table records) *unfolded {
 	return &unfolded{
 		padded: !hasRefreshToken,
 		table:  table, own: own, members: make([]map[string]*member, len(own)),
-		all: entries{header: slices.Clone(own), cells: make([]string, len(own)), decode: jsontext.NewDecoder(bytes.NewReader(nil))},
+		all: entries{header: slices.Clone(own), cells: make([]string, len(own)), mapped: mapped, decode: jsontext.NewDecoder(bytes.NewReader(nil))},
 	}
 }
 
