@@ -298,7 +298,7 @@ func (f *File) Survey(ctx context.Context) error {
 		f.Total++
 		f.tally.add(row, f.convert)
 		if row.damaged && damage == "" {
-			damage = fmt.Sprintf(". Besides, %s %d %v", f.Unit, row.Number, row.Problem)
+			damage = fmt.Sprintf("%s %d %v. In what can be read, ", f.Unit, row.Number, row.Problem)
 		}
 		if row.Problem == nil {
 			f.convert.digits[fieldTenant].learn(row.Account.Tenant)
@@ -315,7 +315,7 @@ func (f *File) Survey(ctx context.Context) error {
 		return fmt.Errorf("%s has no rows with accounts", f.name)
 	}
 	if err := f.convert.check(); err != nil {
-		return fmt.Errorf("%s: %w%s", f.name, err, damage)
+		return fmt.Errorf("%s: %s%w", f.name, damage, err)
 	}
 	f.tally.finish(f)
 	f.Unused, f.hasIDs = f.convert.unused(), f.convert.place(fieldID) >= 0
