@@ -305,21 +305,29 @@ func TestLostRaceForTheRecordIsNotTheCallersProblem(t *testing.T) {
 	})
 }
 
-// A read changes nothing, so that it cannot be unknown what it did.
-func TestWhoAsksForATokenIsNotToldThatTheOutcomeIsUnknown(t *testing.T) {
-	for name, refresh := range map[string]string{"it was to be refreshed": "refresh", "it cannot be refreshed": ""} {
+// A read changes nothing, so it can neither conflict nor have an unknown outcome.
+func TestWhoAsksForATokenIsToldToRetryAfterAFailedWrite(t *testing.T) {
+	for name, tc := range map[string]struct {
+		refresh string
+		failure error
+	}{
+		"unknown claim":      {"refresh", model.ErrUnknownOutcome},
+		"unknown expiry":     {"", model.ErrUnknownOutcome},
+		"conflicting claim":  {"refresh", model.ErrConflict},
+		"conflicting expiry": {"", model.ErrConflict},
+	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
 				ref := model.Ref{Tenant: "acme", ID: "crm"}
 				_, _, err := r.system.Import(t.Context(), model.Import{
-					Ref: ref, Integration: "demo", Credential: model.OAuthGrant{AccessToken: model.NewSecret("over"), RefreshToken: model.NewSecret(refresh)}, ExpiresAt: time.Now().Add(time.Second),
+					Ref: ref, Integration: "demo", Credential: model.OAuthGrant{AccessToken: model.NewSecret("over"), RefreshToken: model.NewSecret(tc.refresh)}, ExpiresAt: time.Now().Add(time.Second),
 				})
 				if err != nil {
 					t.Fatal(err)
 				}
 				r.faults.set(func(f *faults) {
 					f.commit = func(model.Change, func() (uint64, error)) (uint64, error) {
-						return 0, model.ErrUnknownOutcome
+						return 0, tc.failure
 					}
 				})
 				time.Sleep(time.Second)

@@ -115,11 +115,14 @@ func (a *account) commitLater(j *job, err error) {
 	a.sys.after(a.policy().AfterFailure(j.tries, rand.Float64()), func() { j.resume(a.ref, (*account).commitOutcome) })
 }
 
-// retryable is the error for callers whose refresh has an answer that is not known to be
-// stored. They get it if they ask again, here or at the new owner.
+// retryable is the error for callers whose request needed a write that has failed. They get their
+// answer if they ask again, here or at the new owner.
 func retryable(err error) error {
 	if errors.Is(err, model.ErrUnknownOutcome) {
 		return &model.Unavailable{Err: model.ErrNoQuorum, Reason: "the refresh is not known to be stored yet", RetryAfter: time.Second}
+	}
+	if errors.Is(err, model.ErrConflict) { // A write that had timed out has taken effect after all.
+		return &model.Unavailable{Err: model.ErrNoQuorum, Reason: "an earlier change of the account was stored late", RetryAfter: time.Second}
 	}
 	return err
 }
