@@ -256,7 +256,7 @@ var foreseen = []error{
 func (a *Account) expect(what string, counts bool, err error) {
 	// There is no refresh token: none was imported, or the provider forgave the use of a spent
 	// one and gave no new one.
-	if (a.Bare || a.grace) && errors.Is(err, model.ErrInvalid) {
+	if errors.Is(err, model.ErrInvalid) && (a.Bare || a.grace || a.seemsForgiven()) {
 		return
 	}
 	if a.w.Network != nil && errors.Is(err, model.ErrMisconfigured) { // a cluster's integrations are all configured correctly
@@ -266,6 +266,20 @@ func (a *Account) expect(what string, counts bool, err error) {
 		return
 	}
 	a.w.problem("%s: %s failed with %v", a.Ref, what, err)
+}
+
+// seemsForgiven reports whether a rotating provider gave no new refresh token in what may have been a second
+// try. A node cannot tell that from a grace period that nobody has told it of.
+func (a *Account) seemsForgiven() bool {
+	grant := a.grant()
+	var previous, last Exchange
+	for _, x := range a.w.wire.exchanges() {
+		if x.Grant == grant {
+			previous, last = last, x
+		}
+	}
+	mayBeSecondTry := previous.Process != last.Process || !previous.granted()
+	return !a.forgives && mayBeSecondTry && last.granted() && !last.rotated()
 }
 
 // grant returns the account's newest grant, or "" if there is none.

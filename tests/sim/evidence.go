@@ -330,13 +330,17 @@ func (r *report) grantRetried(grant string, from, to time.Time) bool {
 }
 
 // retries counts the requests for a grant, up to a time, whose sender knew that the previous one was refused.
+// A success that the sender has stored refills the budget, so the count begins again after it.
 func (r *report) retries(grant string, to time.Time) (n int) {
 	var last Exchange
 	for _, x := range r.Exchanges {
 		if x.Grant != grant || x.Sent.After(to) {
 			continue
 		}
-		if last.Code == codeDead && !r.astray(last, x.Sent) && !r.unknown(last, x) {
+		switch {
+		case last.granted() && !r.astray(last, x.Sent):
+			n = 0
+		case last.Code == codeDead && !r.astray(last, x.Sent) && !r.unknown(last, x):
 			n++
 		}
 		last = x
