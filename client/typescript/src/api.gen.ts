@@ -2139,7 +2139,7 @@ export type Problem = {
   /** The HTTP status. */
   status: number
   /** The kind of error, for programs. Later versions can add codes, but no code changes its meaning. */
-  code: ("invalid_request" | "unauthorized" | "forbidden" | "not_found" | "method_not_allowed" | "needs_reauth" | "disconnected" | "observed" | "narrow_token_refused" | "account_exists" | "other_identity" | "ambiguous" | "conflict" | "last_node" | "integration_in_use" | "body_too_large" | "unsupported_media_type" | "too_many_streams" | "internal" | "unreadable_secret" | "provider_unavailable" | "misconfigured" | "no_quorum" | "overloaded" | "unknown_outcome" | "timeout" | "not_ready" | "wrong_user" | "link_expired")
+  code: ("invalid_request" | "unauthorized" | "forbidden" | "not_found" | "method_not_allowed" | "needs_reauth" | "disconnected" | "observed" | "narrow_token_refused" | "account_exists" | "other_identity" | "ambiguous" | "conflict" | "last_node" | "integration_in_use" | "body_too_large" | "unsupported_media_type" | "too_many_streams" | "too_many_requests" | "internal" | "unreadable_secret" | "provider_unavailable" | "misconfigured" | "no_quorum" | "overloaded" | "unknown_outcome" | "timeout" | "not_ready" | "wrong_user" | "link_expired")
   /** What went wrong and what to do about it, for people. */
   detail: string
   /** Why the account is in `needs_reauth`, or why the provider is unavailable. With `narrow_token_refused`, it is `not_granted`, `too_broad` or the provider's error code. */

@@ -61,7 +61,25 @@ func TestDocumentHasAllErrorCodes(t *testing.T) {
 			t.Errorf("no answer is described as %s", code)
 		}
 	}
-	lists.Same(t, "the codes of the document", listed, codes)
+	slices.Sort(listed)
+	lists.Same(t, "the codes of the document", slices.Compact(listed), codes)
+}
+
+func TestSchemaOfEachErrorHasItsCodes(t *testing.T) {
+	codes := constants(t, "../../../wire/problem.go", "Code")
+	for name, answer := range load(t, served(t)).Components.Responses {
+		problem := answer.Value.Content["application/problem+json"]
+		if problem == nil {
+			continue
+		}
+		for _, code := range codes {
+			body := map[string]any{"type": "about:blank", "title": "Title", "status": 400, "detail": "Detail", "code": code}
+			isDescribed := strings.Contains(*answer.Value.Description, "`"+code+"`:")
+			if isDescribed && problem.Schema.Value.VisitJSON(body) != nil {
+				t.Errorf("the schema of %s does not allow %s", name, code)
+			}
+		}
+	}
 }
 
 func TestDocumentHasAllWordsOfTheHistory(t *testing.T) {
