@@ -34,7 +34,13 @@ func startLaterVersion(t *testing.T, addr string) *laterVersion {
 	v := &laterVersion{doc: doc}
 	proxy := httputil.NewSingleHostReverseProxy(node)
 	proxy.ModifyResponse = v.change
-	v.Server = httptest.NewServer(proxy)
+	v.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		// An import answers while it reads. Otherwise the server would close the request's body at that moment.
+		if err := http.NewResponseController(w).EnableFullDuplex(); err != nil {
+			t.Error(err)
+		}
+		proxy.ServeHTTP(w, r)
+	}))
 	t.Cleanup(v.Close)
 	return v
 }
