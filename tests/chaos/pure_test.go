@@ -22,6 +22,7 @@ func TestRepeatedRefreshTokenIsExcusedOnlyByTroubleThatHidTheAnswer(t *testing.T
 	}
 	first, replay := asked("n1", 10, 5, strict.OutcomeGranted), asked("n2", 14, 5, strict.OutcomeReplay)
 	before := asked("n1", 9, 4, strict.OutcomeGranted)
+	dead := asked("n2", 20, 5, strict.OutcomeDead)
 	lost := first
 	lost.Lost = true
 	for _, c := range []struct {
@@ -44,9 +45,12 @@ func TestRepeatedRefreshTokenIsExcusedOnlyByTroubleThatHidTheAnswer(t *testing.T
 		{"the answer was lost on the way", []request{lost, replay}, nil, nil, true},
 		{"the answer did not come in time", []request{first, replay}, nil, witness.History{{At: at(11), What: model.WhatRefreshFailed, Reason: model.Ambiguous.String() + ":timeout"}}, true},
 		{"a request after the grant's death", []request{asked("n1", 10, 5, strict.OutcomeReplay), asked("n1", 12, 5, strict.OutcomeDead)}, nil, nil, false},
+		{"a retry of an incident", []request{replay, dead}, nil, witness.History{{At: at(19), What: model.WhatRetryScheduled}}, true},
+		{"a retry that was used before", []request{replay, dead}, nil, witness.History{{At: at(13), What: model.WhatRetryScheduled}}, false},
+		{"after the history was read", []request{replay, asked("n2", 61, 5, strict.OutcomeDead)}, nil, nil, true},
 	} {
 		tr := &trial{troubles: c.troubles}
-		if err := tr.judgeRepeats(&account{integration: lasting, history: c.history}, c.requests); (err == nil) != c.good {
+		if err := tr.judgeRepeats(&account{integration: lasting, history: c.history, historyUntil: at(60)}, c.requests); (err == nil) != c.good {
 			t.Errorf("%s: %v", c.name, err)
 		}
 	}
