@@ -91,20 +91,26 @@ chaos: ## as root: break a cluster of real processes in every way, RUNS times; F
 products: ## as root: install real products, and take accounts through their life cycle; ONLY=gitea, RECORD=1
 	$(GO) test -v -count 1 -timeout 2h -run 'TestLifeCycle/$(ONLY)' ./tests/products -live $(if $(RECORD),-update)
 
-SOAK_PARTS := sim chaos products soak-kills soak-cluster soak-kubernetes soak-packages soak-outside
+SERIAL_PARTS := chaos products soak-kills soak-cluster soak-kubernetes soak-packages soak-outside
+SOAK_PARTS   := sim $(SERIAL_PARTS)
 
 # A part that fails does not stop the others. The last lines name each such part.
+# The simulations have a clock of their own, so they use the processors while the other parts wait.
+# A job in the background ignores Ctrl-C, hence the trap.
 .PHONY: soak $(SOAK_PARTS)
 soak: ## as root: run for hours what is long by nature: sim, chaos, products and the soak- targets
 	@failed=; \
-	for part in $(SOAK_PARTS); do $(MAKE) --no-print-directory $$part FIRST=$(FIRST) || failed+=" $$part"; done; \
+	trap 'kill 0' INT; \
+	nice -n 19 $(MAKE) --no-print-directory sim FIRST=$(FIRST) & \
+	for part in $(SERIAL_PARTS); do $(MAKE) --no-print-directory $$part FIRST=$(FIRST) || failed+=" $$part"; done; \
+	wait $$! || failed+=" sim"; \
 	for part in $$failed; do echo "FAILED; repeat it with: make $$part FIRST=$(FIRST) SEEDS=$(SEEDS) RUNS=$(RUNS)"; done; \
 	[[ -z $$failed ]]
 
 # As in the suites, a test whose program is missing fails.
 $(SOAK_PARTS): export TEST_PROGRAMS := all
 sim soak-packages: export GOGC := 400
-$(filter-out sim,$(SOAK_PARTS)): deps
+$(SERIAL_PARTS): deps
 
 soak-kills: ## kill a node 100 times at each step of a refresh, and during the revocation of 10,000 grants
 	KILL_SEED=$(FIRST) KILLS=100 GRANTS=10000 $(GO) test -v -count 1 -timeout 12h ./tests/kill
