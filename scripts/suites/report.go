@@ -35,7 +35,14 @@ type report struct {
 }
 
 // failure is a test, a package or a suite that has failed.
-type failure struct{ pkg, what, repeat string }
+type failure struct {
+	pkg, what, repeat string
+	// beginning has the first lines of a test's output. The cause is usually there, far above the logs of its nodes.
+	beginning []string
+}
+
+// summaryLines is how many lines of a failed test's output the summary repeats.
+const summaryLines = 5
 
 func newReport(s *suite, out io.Writer) *report {
 	return &report{suite: s, out: out, running: make(map[string]map[string][]string)}
@@ -112,14 +119,17 @@ func (r *report) failPackage(pkg string) {
 	}
 	fmt.Fprint(r.out, strings.Join(r.running[pkg][""], ""))
 	if !slices.ContainsFunc(r.failures, func(f failure) bool { return f.pkg == pkg }) {
-		r.failures = append(r.failures, failure{pkg, pkg + " failed outside its tests", "make test-" + r.suite.name})
+		r.failures = append(r.failures, failure{pkg: pkg, what: pkg + " failed outside its tests", repeat: "make test-" + r.suite.name})
 	}
 }
 
 func (r *report) fail(pkg, name, what string) {
-	fmt.Fprint(r.out, strings.Join(r.running[pkg][name], ""))
+	output := strings.Join(r.running[pkg][name], "")
+	fmt.Fprint(r.out, output)
 	delete(r.running[pkg], name)
-	r.failures = append(r.failures, failure{pkg, pkg + " " + what, "make test-" + r.suite.name + " ONLY=" + name})
+	lines := slices.Collect(strings.Lines(output))
+	beginning := lines[:min(len(lines), summaryLines)]
+	r.failures = append(r.failures, failure{pkg, pkg + " " + what, "make test-" + r.suite.name + " ONLY=" + name, beginning})
 }
 
 // finish takes the result of the suite's command.
@@ -164,6 +174,9 @@ func summarise(reports []*report, out io.Writer) error {
 	fmt.Fprintf(out, "%s      %-11s %7v\n", &table, "total", took.Round(time.Second))
 	for _, f := range failures {
 		fmt.Fprintf(out, "FAILED %s\n  repeat it with: %s\n", f.what, f.repeat)
+		for _, line := range f.beginning {
+			fmt.Fprintf(out, "  | %.300s\n", strings.TrimSpace(line))
+		}
 	}
 	fmt.Fprintf(out, "%d passed, %d failed, %d skipped\n", passed, len(failures), skipped)
 	if len(failures) > 0 {

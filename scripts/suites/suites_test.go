@@ -78,7 +78,7 @@ func TestSummaryNamesEachKindOfFailure(t *testing.T) {
 		t.Errorf("the run is green, or shows the output of a test that has passed:\n%s", &out)
 	}
 	for _, want := range []string{
-		"the cause", "FAILED ./fails TestIt\n  repeat it with: make test-all ONLY=TestIt",
+		"FAILED ./fails TestIt\n  repeat it with: make test-all ONLY=TestIt\n  | a_test.go:3: the cause",
 		"elsewhere", "FAILED ./exits TestIt", "undefined: misspelt", "FAILED ./broken", "repeat it with: make test-lint",
 		"skipped ./skips TestIt: only root can", "1 passed, 4 failed, 1 skipped",
 	} {
