@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/bench/strict"
+	"github.com/grantd/grantd/internal/web/duplex"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -135,9 +136,7 @@ func (r *relay) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	defer r.done(req)
 	switch o := r.admit(req, cancel); {
 	case o == nil:
-		// Without this, the server would close the request's body when the node's answer begins.
-		_ = http.NewResponseController(w).EnableFullDuplex()
-		r.proxy.ServeHTTP(w, req.WithContext(ctx))
+		r.proxy.ServeHTTP(duplex.Wrap(w, req.WithContext(ctx)))
 	case o.RetryAfter == 0:
 		panic(http.ErrAbortHandler) // closes the connection without an answer
 	default:

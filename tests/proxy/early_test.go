@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/grantd/grantd/tests/rig"
 	"github.com/grantd/grantd/wire"
@@ -91,5 +92,57 @@ func TestInterimAnswersChangeNothing(t *testing.T) {
 		if res.StatusCode != want || len(res.Header["X-Request-Id"]) != 1 {
 			t.Errorf("%s: %d %v", path, res.StatusCode, res.Header)
 		}
+	}
+}
+
+// A load balancer sends other callers' requests on a connection, unless the answer says that it ends.
+func TestConnectionEndsOnlyIfTheAnswerSaysSo(t *testing.T) {
+	t.Parallel()
+	p := rig.StartProxied(t, func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/v1/early" {
+			w.Header().Set("Connection", "close")
+			return
+		}
+		_, _ = io.Copy(io.Discard, r.Body)
+	})
+	p.Account("crm", nil, wire.Credentials{})
+	key, err := p.Client(wire.Secret(p.Key)).CreateKey(t.Context(), wire.NewKey{Tenant: "acme", Permissions: []string{wire.PermProxy}})
+	rig.MustDo(t, err)
+	const (
+		sized   = "Content-Length: 2\r\n\r\n{}"
+		begun   = "Transfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n"
+		chunked = begun + "0\r\n\r\n"
+	)
+	for name, tc := range map[string]struct {
+		request, body string
+		ends          bool
+	}{
+		"API reads a body":           {"POST /v1/proxy/acme/crm/x", sized, false},
+		"API reads chunks":           {"POST /v1/proxy/acme/crm/x", chunked, false},
+		"API answers early":          {"POST /v1/proxy/acme/crm/early", begun, true},
+		"grantd refuses":             {"POST /v1/proxy/acme/nobody/x", sized, false},
+		"MCP gateway gets no body":   {"DELETE /v1/mcp", "\r\n", false},
+		"MCP gateway ignores a body": {"DELETE /v1/mcp", sized, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			conn, err := net.Dial("tcp", strings.TrimPrefix(p.URL, "http://"))
+			rig.MustDo(t, err)
+			defer conn.Close()
+			rig.MustDo(t, conn.SetDeadline(time.Now().Add(time.Minute)))
+			in := bufio.NewReader(conn)
+			for range 2 {
+				_, err := fmt.Fprintf(conn, "%s HTTP/1.1\r\nHost: grantd\r\nAuthorization: Bearer %s\r\n%s", tc.request, key.Secret.Reveal(), tc.body)
+				rig.MustDo(t, err)
+				res, err := http.ReadResponse(in, nil)
+				rig.MustDo(t, err)
+				rig.MustDo(t, res.Body.Close())
+				if res.Close != tc.ends {
+					t.Fatalf("the answer %d ends the connection: %t, want %t", res.StatusCode, res.Close, tc.ends)
+				}
+				if res.Close {
+					return
+				}
+			}
+		})
 	}
 }

@@ -117,7 +117,8 @@ var importRules = []importRule{
 	{folder: "internal/moving/handover", ours: []string{"wire", "client", "internal/moving/adoption", "internal/moving/importing"}},
 	{folder: "internal/moving/othersystem", ours: []string{"wire", "client", "internal/model", "internal/moving/accountfile", "internal/moving/adoption", "internal/moving/agekey", "internal/moving/importing", "internal/moving/exporting"}},
 	{folder: "internal/apply", ours: []string{"wire", "client", "internal/input", "internal/time/retry"}},
-	{folder: "internal/cli/localproxy", ours: []string{"wire", "internal/proxy/githttp", "client"}},
+	{folder: "internal/web/duplex", ours: []string{}},
+	{folder: "internal/cli/localproxy", ours: []string{"internal/web/duplex", "wire", "internal/proxy/githttp", "client"}},
 	{folder: "internal/web/connectpage", ours: []string{"internal/model", "internal/registry", "internal/connect"}},
 	{folder: "internal/web/signin", ours: []string{"wire", "internal/outgoing", "internal/model", "internal/registry/access"}},
 	{folder: "internal/web/dashboard", ours: []string{"internal/web/signin", "wire", "internal/waitwords", "internal/time/retry", "internal/model", "internal/monitoring/health", "internal/registry/access", "internal/input/clean", "internal/input/textfile", "client"}},
@@ -129,7 +130,7 @@ var importRules = []importRule{
 	{folder: "internal/node"},
 	{folder: "bench/fill"},
 	{folder: "bench", ours: []string{"wire", "internal/model", "internal/catalog", "client", "bench/fill"}},
-	{folder: "internal/devcontrols", ours: []string{"wire", "internal/model", "internal/catalog", "internal/input/strictjson", "internal/time/duration", "client", "bench/strict"}},
+	{folder: "internal/devcontrols", ours: []string{"wire", "internal/model", "internal/catalog", "internal/input/strictjson", "internal/time/duration", "internal/web/duplex", "client", "bench/strict"}},
 	{folder: "internal/cli", neverItself: []string{
 		ours("internal/catalog"), ours("envelope"), ours("storage"), ours("internal/oauth"), ours("internal/events/webhook"), ours("cluster"),
 		ours("actors"), ours("internal/registry"), ours("internal/web/httpapi"),

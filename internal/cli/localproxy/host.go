@@ -14,6 +14,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/grantd/grantd/internal/web/duplex"
 )
 
 // host is a host of an account's API. It answers the program in that host's place.
@@ -107,12 +109,11 @@ func (h *host) ip() net.IP {
 // ServeHTTP implements http.Handler for requests to the host. Those that are not for the
 // API, such as for pages at the same host, go there directly and without the credential.
 func (h *host) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	w = noGuessedType{w}
+	w, r = duplex.Wrap(w, r)
 	to := *r.URL
 	to.Scheme, to.Host = h.at.Scheme, h.at.Host
 	r = r.WithContext(r.Context())
 	r.URL = &to
-	_ = http.NewResponseController(w).EnableFullDuplex() // an answer may begin before the body has ended
 	if slices.ContainsFunc(h.bases, func(base *url.URL) bool { return below(base, &to) }) {
 		h.api.ServeHTTP(w, r)
 		return

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/web/duplex"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -148,7 +149,7 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			h.ServeHTTP(w, r)
 			return
 		}
-		p.direct.ServeHTTP(noGuessedType{w}, r)
+		p.direct.ServeHTTP(duplex.Wrap(w, r))
 	}
 }
 
@@ -158,20 +159,6 @@ func (p *Proxy) reverse(via http.RoundTripper, failed func(http.ResponseWriter, 
 		Rewrite: unchanged, Transport: via, FlushInterval: -1, ErrorHandler: failed, ErrorLog: log.New(io.Discard, "", 0),
 	}
 }
-
-// noGuessedType keeps net/http from guessing the content type of an answer that names none.
-type noGuessedType struct{ http.ResponseWriter }
-
-// WriteHeader implements http.ResponseWriter.
-func (w noGuessedType) WriteHeader(status int) {
-	if h := w.Header(); h["Content-Type"] == nil {
-		h["Content-Type"] = nil
-	}
-	w.ResponseWriter.WriteHeader(status)
-}
-
-// Unwrap lets http.ResponseController reach the connection.
-func (w noGuessedType) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
 // unchanged takes back what httputil.ReverseProxy does to a request for its own purposes.
 func unchanged(pr *httputil.ProxyRequest) {

@@ -259,6 +259,8 @@ func (m *manyImports) end(l *importLine) {
 // write answers with the results, in order. It passes them on when the next one is not there yet.
 func (m *manyImports) write(w *slowAnswer) error {
 	_ = w.c.SetWriteDeadline(time.Time{}) // each write sets its own
+	// An import reads its body to the end, so it keeps the connection, which duplex.Wrap would close.
+	_ = w.c.EnableFullDuplex()
 	begin := sync.OnceFunc(func() { w.WriteHeader(http.StatusOK) })
 	hold := mayBeHalfDuplex(m.req.r)
 	var out bytes.Buffer

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/proxy"
+	"github.com/grantd/grantd/internal/web/duplex"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -55,9 +56,10 @@ func (req *request) withoutDeadlines() (w http.ResponseWriter, r *http.Request, 
 		r = r.WithContext(r.Context()) // the server must keep its own body, to know where the next request begins
 		r.Body = &slowBody{ReadCloser: r.Body, c: c}
 	}
+	w, r = duplex.Wrap(&slowAnswer{ResponseWriter: req, c: c}, r)
 	// When the handler has returned, the server writes what is still in its buffer, and
 	// reads the rest of the body.
-	return &slowAnswer{ResponseWriter: req, c: c}, r, func() {
+	return w, r, func() {
 		_ = c.SetWriteDeadline(time.Now().Add(moveTimeout))
 		_ = c.SetReadDeadline(time.Now().Add(moveTimeout))
 	}
@@ -95,16 +97,6 @@ func (b *slowBody) Read(p []byte) (int, error) {
 type slowAnswer struct {
 	http.ResponseWriter
 	c *http.ResponseController
-}
-
-// WriteHeader begins the API's answer, also if the body has not ended (HTTP/1.1). grantd's
-// own errors are not written here: the server first reads the rest of the body.
-func (w *slowAnswer) WriteHeader(status int) {
-	_ = w.c.EnableFullDuplex()
-	if h := w.Header(); h["Content-Type"] == nil {
-		h["Content-Type"] = nil // The API named no type, and this keeps net/http from guessing one.
-	}
-	w.ResponseWriter.WriteHeader(status)
 }
 
 // Write implements io.Writer.

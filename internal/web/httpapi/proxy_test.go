@@ -42,20 +42,3 @@ func TestOnlyWritesHaveADeadline(t *testing.T) {
 		}
 	}
 }
-
-func TestProxiedAnswerGetsNoGuessedContentType(t *testing.T) {
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		answer := &slowAnswer{ResponseWriter: w, c: http.NewResponseController(w)}
-		answer.WriteHeader(http.StatusOK)
-		answer.Write([]byte("<html>"))
-	}))
-	defer server.Close()
-	resp, err := server.Client().Get(server.URL)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer resp.Body.Close()
-	if got := resp.Header["Content-Type"]; got != nil {
-		t.Errorf("Content-Type is %q", got)
-	}
-}
