@@ -30,6 +30,7 @@ import (
 	"github.com/grantd/grantd/internal/proxy"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/internal/web/httpapi"
+	"github.com/grantd/grantd/internal/web/linger"
 	"github.com/grantd/grantd/internal/web/signin"
 )
 
@@ -113,7 +114,7 @@ func newStartingNode(ln net.Listener, c config.HTTP, log *slog.Logger) *Node {
 	}))
 	n.server.ReadHeaderTimeout, n.server.IdleTimeout = c.ReadHeaderTimeout, c.IdleTimeout
 	n.server.ConnState = func(c net.Conn, s http.ConnState) {
-		noteActivity(c, s)
+		linger.NoteState(c, s)
 		n.conns.onConnState(c, s)
 	}
 	n.server.ErrorLog = slog.NewLogLogger(log.Handler(), slog.LevelDebug)
@@ -178,7 +179,7 @@ func listen(c config.HTTP, log *slog.Logger) (net.Listener, *httpCert, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	ln := &lingeringListener{TCPListener: tcp.(*net.TCPListener)}
+	ln := linger.NewListener(tcp.(*net.TCPListener))
 	if !c.TLS.Enabled() {
 		return ln, nil, nil
 	}
@@ -308,10 +309,10 @@ func (n *Node) Close(ctx context.Context) error { return n.running.stop(ctx) }
 // stopServing hands over what the node owns, closes the listener, and finishes the requests in flight.
 func (n *Node) stopServing(ctx context.Context) error {
 	n.closing.Store(true)
-	drained, linger := time.After(n.drain), time.Duration(0)
+	drained, idleWait := time.After(n.drain), time.Duration(0)
 	step(ctx, n.core.Leave)
 	if !n.core.Member.Alone() {
-		linger = lingerFor
+		idleWait = lingerFor
 		step(ctx, func(ctx context.Context) {
 			select {
 			case <-drained:
@@ -330,7 +331,7 @@ func (n *Node) stopServing(ctx context.Context) error {
 	step(ctx, n.gateway.Close)
 	step(ctx, n.proxy.Close)
 	step(ctx, func(ctx context.Context) {
-		n.conns.wait(ctx, linger)
+		n.conns.wait(ctx, idleWait)
 		if cut := n.server.Shutdown(ctx); cut != nil {
 			err = errors.Join(err, fmt.Errorf("requests were cut off: %w", cut), n.server.Close())
 		}

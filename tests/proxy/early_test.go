@@ -2,6 +2,8 @@ package proxy
 
 import (
 	"bufio"
+	"crypto/tls"
+	"encoding/base64"
 	"fmt"
 	"io"
 	"net"
@@ -51,6 +53,10 @@ func sendWhole(addr, head string, body int) (*http.Response, error) {
 		return nil, err
 	}
 	defer conn.Close()
+	return sendWholeOn(conn, head, body)
+}
+
+func sendWholeOn(conn net.Conn, head string, body int) (*http.Response, error) {
 	if _, err := io.WriteString(conn, head); err != nil {
 		return nil, err
 	}
@@ -144,5 +150,31 @@ func TestConnectionEndsOnlyIfTheAnswerSaysSo(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestEarlyAnswersReachAProgram(t *testing.T) {
+	t.Parallel()
+	r := newRunner(t, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusRequestEntityTooLarge) })
+	s := r.session()
+	api := at("localhost", r.API)
+	host := strings.TrimPrefix(api, "https://")
+	credential := "Proxy-Authorization: Basic " + base64.StdEncoding.EncodeToString([]byte(s.proxy.User.String()))
+	const size = 32 << 20 // more than the sockets hold
+	head := fmt.Sprintf("POST %s/v1/x HTTP/1.1\r\nHost: %s\r\n%s\r\nContent-Length: %d\r\n\r\n", api, host, credential, size)
+	if res, err := sendWhole(s.proxy.Host, head, size); err != nil || res.StatusCode != http.StatusRequestEntityTooLarge {
+		t.Errorf("without a tunnel: %v, %v", res, err)
+	}
+
+	conn, err := net.Dial("tcp", s.proxy.Host)
+	rig.MustDo(t, err)
+	defer conn.Close()
+	_, err = fmt.Fprintf(conn, "CONNECT %s HTTP/1.1\r\n%s\r\n\r\n", host, credential)
+	rig.MustDo(t, err)
+	_, err = http.ReadResponse(bufio.NewReader(conn), nil)
+	rig.MustDo(t, err)
+	tunnel := tls.Client(conn, &tls.Config{ServerName: "localhost", RootCAs: s.http.Transport.(*http.Transport).TLSClientConfig.RootCAs})
+	if res, err := sendWholeOn(tunnel, head, size); err != nil || res.StatusCode != http.StatusRequestEntityTooLarge {
+		t.Errorf("in a tunnel: %v, %v", res, err)
 	}
 }

@@ -20,6 +20,7 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/web/duplex"
+	"github.com/grantd/grantd/internal/web/linger"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -97,7 +98,7 @@ func (p *Proxy) start() (err error) {
 		return err
 	}
 	p.environ = append(p.lead(ln.Addr().String()), trust...)
-	go func() { _ = p.server.Serve(ln) }() // until Close
+	go func() { _ = p.server.Serve(linger.NewListener(ln.(*net.TCPListener))) }() // until Close
 	return nil
 }
 
@@ -106,6 +107,7 @@ func (p *Proxy) newServer(h http.Handler) *http.Server {
 	return &http.Server{
 		Handler: h, ReadHeaderTimeout: headerTimeout, ErrorLog: log.New(io.Discard, "", 0),
 		BaseContext: func(net.Listener) context.Context { return p.ctx },
+		ConnState:   linger.NoteState,
 	}
 }
 

@@ -103,6 +103,9 @@ type taken struct {
 // Read implements io.Reader.
 func (c *taken) Read(p []byte) (int, error) { return c.read.Read(p) }
 
+// NetConn returns the connection that the listener has accepted.
+func (c *taken) NetConn() net.Conn { return c.Conn }
+
 // takeOver takes the connection of a request from the server, and answers the request.
 func takeOver(w http.ResponseWriter, answer string) (*taken, error) {
 	conn, buffers, err := http.NewResponseController(w).Hijack()
