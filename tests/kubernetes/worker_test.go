@@ -86,6 +86,7 @@ func (w *worker) log(container string) string {
 
 // runContainer runs a container once, and returns its exit status. field is its place in the pod's status.
 func (w *worker) runContainer(ctx context.Context, c container, field string) (int, error) {
+	_ = w.mount(ctx) // a container that exits before the first tick must also get a changed secret
 	script, err := w.prepare(ctx, c)
 	if err = errors.Join(err, os.MkdirAll(filepath.Dir(w.log(c.Name)), 0o700)); err != nil {
 		return 0, err
