@@ -36,6 +36,9 @@ type Evidence struct {
 	// Clusters are the clusters over copies of the same data, the original first; nil:
 	// there were no copies. Then Cases is about the one that should speak in the end.
 	Clusters []Cluster
+	// Superseded has the accounts as clusters with a successor have left them. Only their histories announce
+	// the retries that such a cluster made after it was copied.
+	Superseded []Case
 	// Seen lists problems that were noticed during the run.
 	Seen []string
 }
@@ -326,7 +329,8 @@ const mostDeadRequests = 1 + 15
 // grantRetried reports whether the account of a grant got a retry between two times.
 func (r *report) grantRetried(grant string, from, to time.Time) bool {
 	retries := r.retries(grant, to)
-	return slices.ContainsFunc(r.Cases, func(c Case) bool { return c.Ref == r.owner[grant] && c.retried(from, to, retries) })
+	retried := func(c Case) bool { return c.Ref == r.owner[grant] && c.retried(from, to, retries) }
+	return slices.ContainsFunc(r.Cases, retried) || slices.ContainsFunc(r.Superseded, retried)
 }
 
 // retries counts the requests for a grant, up to a time, whose sender knew that the previous one was refused.

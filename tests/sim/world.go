@@ -315,7 +315,16 @@ func (w *World) Close() (*Evidence, error) {
 	if err != nil {
 		return e, err
 	}
-	return e, w.family.newest().collect(e)
+	last := w.family.newest()
+	var superseded Evidence
+	for _, c := range w.family.all {
+		hasSpoken := c.copied.origin == nil || !c.copied.turn.IsZero()
+		if hasSpoken && c != last {
+			err = errors.Join(err, c.collect(&superseded))
+		}
+	}
+	e.Superseded = superseded.Cases
+	return e, errors.Join(err, last.collect(e))
 }
 
 // switchOff switches all machines of the cluster off, and adds what they know to the evidence.
