@@ -145,7 +145,7 @@ func (d *badDay) mostAlarms(requests dayRequests) int {
 	if canCompare || len(requests.refusedGrants()) == 0 {
 		return 0
 	}
-	return d.outages*d.nodes + len(d.down) // A node that starts has a first refusal again.
+	return max(d.outages, requests.waves())*d.nodes + len(d.down) // A node that starts has a first refusal again.
 }
 
 // missedGoal says which goal the harm to one caller misses. It returns "" if the harm is allowed.

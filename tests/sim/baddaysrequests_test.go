@@ -60,6 +60,22 @@ func (all dayRequests) refusedGrants() (grants []string) {
 	return grants
 }
 
+// waves counts the first refusals that come too late to join earlier ones. If tokens expire together,
+// a long outage has a wave for each of their lifetimes.
+func (all dayRequests) waves() (n int) {
+	var first []Exchange
+	for _, own := range all {
+		first = append(first, firstRefusals(own)...)
+	}
+	slices.SortFunc(first, func(x, y Exchange) int { return x.Got.Compare(y.Got) })
+	for i, x := range first {
+		if i == 0 || x.Got.Sub(first[i-1].Got) > joinsWithin && !all.together(first[i-1], x) {
+			n++
+		}
+	}
+	return n
+}
+
 // refusedFor returns for how long the provider had refused a grant when it last did so.
 func (all dayRequests) refusedFor(grant string) time.Duration {
 	first := firstRefusals(all[grant])
