@@ -3,12 +3,12 @@ package storage
 import (
 	"testing"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/grantd/grantd/storage/storagetest"
 )
 
 func TestLocalRecordSurvivesAPowerCut(t *testing.T) {
-	fs := vfs.NewCrashableMem()
-	l := openOn(t, fs).Local()
+	disk := storagetest.NewDisk()
+	l := openOn(t, disk.FS()).Local()
 	if v, err := l.Load("membership"); v != nil || err != nil {
 		t.Errorf("Load of a record never saved = %q, %v", v, err)
 	}
@@ -16,7 +16,7 @@ func TestLocalRecordSurvivesAPowerCut(t *testing.T) {
 		if err := l.Save("membership", []byte(v)); err != nil {
 			t.Fatalf("Save: %v", err)
 		}
-		after := openOn(t, fs.CrashClone(vfs.CrashCloneCfg{})).Local()
+		after := openOn(t, disk.Crash(0, 1).FS()).Local()
 		if got, err := after.Load("membership"); string(got) != v || got == nil || err != nil {
 			t.Errorf("after a power cut Load = %q, %v; want %q", got, err, v)
 		}

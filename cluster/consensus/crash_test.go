@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/grantd/grantd/storage/storagetest"
 )
 
 // crashConfig truncates its log often, so that cuts fall into that, too.
@@ -25,8 +27,8 @@ type acknowledged map[uint16]map[string]string
 
 // check starts a node from what a disk holds after a cut and returns what is
 // wrong with it.
-func (acked acknowledged) check(t *testing.T, left *vfs.MemFS) error {
-	n := startNode(t, left, crashConfig())
+func (acked acknowledged) check(t *testing.T, left *storagetest.Disk) error {
+	n := startNode(t, left.FS(), crashConfig())
 	defer n.stop()
 	n.lead()
 	var errs []error
@@ -90,15 +92,15 @@ func stride() int64 {
 // that a node makes, from the creation of its store on.
 func TestNothingAcknowledgedIsLostAtAnyDiskWrite(t *testing.T) {
 	for at := int64(1); ; at += stride() {
-		disk := newCrashFS(vfs.NewCrashableMem(), at)
+		disk := newCrashFS(storagetest.NewDisk(), at)
 		synctest.Test(t, func(t *testing.T) {
 			acked := writeUntilCut(t, disk, disk)
 			if err := acked.check(t, disk.after()); err != nil {
 				t.Errorf("power cut before write %d: %v", at, err)
 			}
 		})
-		if disk.writes.Load() < at { // the run ended before the cut
-			t.Logf("%d writes", disk.writes.Load())
+		if disk.writes() < at { // the run ended before the cut
+			t.Logf("%d writes", disk.writes())
 			return
 		}
 	}
@@ -110,7 +112,7 @@ func TestNothingIsLostWhenRecoveryIsCutToo(t *testing.T) {
 	for at := int64(1); ; at += stride() {
 		var again *crashFS
 		synctest.Test(t, func(t *testing.T) {
-			disk := newCrashFS(vfs.NewCrashableMem(), 250)
+			disk := newCrashFS(storagetest.NewDisk(), 250)
 			acked := writeUntilCut(t, disk, disk)
 			again = newCrashFS(disk.after(), at)
 			n := startNode(t, again, crashConfig())
@@ -120,8 +122,8 @@ func TestNothingIsLostWhenRecoveryIsCutToo(t *testing.T) {
 				t.Errorf("power cut again before write %d: %v", at, err)
 			}
 		})
-		if again.writes.Load() < at {
-			t.Logf("%d writes", again.writes.Load())
+		if again.writes() < at {
+			t.Logf("%d writes", again.writes())
 			return
 		}
 	}
@@ -131,7 +133,7 @@ func TestNothingIsLostWhenRecoveryIsCutToo(t *testing.T) {
 func TestLossIsSeenWhenTheLogIsNotSynced(t *testing.T) {
 	lost := 0
 	for at := int64(120); at < 240; at += 20 {
-		disk := newCrashFS(vfs.NewCrashableMem(), at)
+		disk := newCrashFS(storagetest.NewDisk(), at)
 		synctest.Test(t, func(t *testing.T) {
 			acked := writeUntilCut(t, disk, lyingFS{disk})
 			if acked.check(t, disk.after()) != nil {

@@ -6,68 +6,34 @@ import (
 	"sync/atomic"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
-	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
+
+	"github.com/grantd/grantd/storage/storagetest"
 )
 
 // crashFS is a disk in memory that takes a picture of itself, as a power cut
 // would leave it, right before a given write.
 type crashFS struct {
-	*errorfs.FS
-	mem    *vfs.MemFS
-	inject errorfs.Injector
-
-	writes  atomic.Int64
-	at      int64 // the write before which the power is cut
+	vfs.FS
+	writes  func() int64
 	crashed atomic.Bool
-
-	mu   sync.Mutex
-	left *vfs.MemFS // what the disk holds after the cut
+	// after cuts the power, unless it is cut already, and returns the disk as the next start finds it.
+	after func() *storagetest.Disk
 }
 
-// newCrashFS returns a disk over mem that is cut before write number at, from 1.
-func newCrashFS(mem *vfs.MemFS, at int64) *crashFS {
-	f := &crashFS{mem: mem, at: at}
-	f.inject = errorfs.InjectorFunc(f.count)
-	f.FS = errorfs.Wrap(f.mem, f.inject)
+// newCrashFS returns a file system on disk that is cut before write number at, from 1.
+func newCrashFS(disk *storagetest.Disk, at int64) *crashFS {
+	f := &crashFS{FS: disk.FS(), writes: disk.Writes}
+	f.after = sync.OnceValue(func() *storagetest.Disk {
+		f.crashed.Store(true) // set first: what is acknowledged from now on does not count
+		return disk.Crash(0, 1)
+	})
+	disk.BeforeWrite(func(w storagetest.Write) error {
+		if w.N == at {
+			f.after()
+		}
+		return nil
+	})
 	return f
-}
-
-// count is called before every operation.
-func (f *crashFS) count(op errorfs.Op) error {
-	if op.Kind.ReadOrWrite() == errorfs.OpIsWrite && f.writes.Add(1) == f.at {
-		f.cut()
-	}
-	return nil
-}
-
-// cut cuts the power, unless it is cut already.
-func (f *crashFS) cut() {
-	if f.crashed.Swap(true) { // set first: what is acknowledged from now on does not count
-		return
-	}
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	f.left = f.mem.CrashClone(vfs.CrashCloneCfg{})
-}
-
-// after returns the disk as the next start finds it.
-func (f *crashFS) after() *vfs.MemFS {
-	f.cut()
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	return f.left
-}
-
-// ReuseForWrite repairs a hole of errorfs: a recycled log file escaped it.
-func (f *crashFS) ReuseForWrite(oldName, newName string, c vfs.DiskWriteCategory) (vfs.File, error) {
-	if err := f.inject.MaybeError(errorfs.Op{Kind: errorfs.OpReuseForWrite, Path: oldName}); err != nil {
-		return nil, err
-	}
-	file, err := f.mem.ReuseForWrite(oldName, newName, c)
-	if err != nil {
-		return nil, err
-	}
-	return errorfs.WrapFile(file, f.inject), nil
 }
 
 // lyingFS is a disk that acknowledges syncs of the write-ahead log without

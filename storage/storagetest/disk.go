@@ -15,7 +15,7 @@ import (
 
 // Disk is a disk in memory. It is safe for concurrent use.
 type Disk struct {
-	mem    *vfs.MemFS
+	mem    *memory
 	writes atomic.Int64
 	hook   atomic.Pointer[func(Write) error]
 }
@@ -38,7 +38,7 @@ const (
 )
 
 // NewDisk returns an empty disk.
-func NewDisk() *Disk { return &Disk{mem: vfs.NewCrashableMem()} }
+func NewDisk() *Disk { return &Disk{mem: &memory{MemFS: vfs.NewCrashableMem()}} }
 
 // Crash returns what is left of the disk if the power fails now: all that was
 // synced, and of the rest each block with the given probability in percent,
@@ -46,7 +46,7 @@ func NewDisk() *Disk { return &Disk{mem: vfs.NewCrashableMem()} }
 // not show on the one that was returned. Hooks are not carried over.
 func (d *Disk) Crash(unsyncedPercent int, seed uint64) *Disk {
 	cfg := vfs.CrashCloneCfg{UnsyncedDataPercent: unsyncedPercent, RNG: rand.New(rand.NewPCG(seed, 1))}
-	return &Disk{mem: d.mem.CrashClone(cfg)}
+	return &Disk{mem: d.mem.crashClone(cfg)}
 }
 
 // BeforeWrite has fn called before each write from now on; nil: no more. An

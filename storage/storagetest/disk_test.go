@@ -4,19 +4,20 @@ import (
 	"errors"
 	"io"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-func write(t *testing.T, fs vfs.FS, name, content string, sync bool) error {
+func write(t *testing.T, fs vfs.FS, name, content string, synced bool) error {
 	t.Helper()
 	f, err := fs.Create(name, vfs.WriteCategoryUnspecified)
 	if err != nil {
 		return err
 	}
 	_, err = f.Write([]byte(content))
-	if sync {
+	if synced {
 		err = errors.Join(err, f.Sync())
 		dir, e := fs.OpenDir("")
 		if e != nil {
@@ -91,5 +92,44 @@ func TestHookSeesEveryWriteAndMayFailIt(t *testing.T) {
 	d.BeforeWrite(nil)
 	if err := errors.Join(reused.Close(), write(t, fs, "bad", "x", false)); err != nil {
 		t.Errorf("without the hook: %v", err)
+	}
+}
+
+// A deadlock shows as a time-out of the test.
+func TestCrashDoesNotDeadlockWithAnOperation(t *testing.T) {
+	closed := func(c io.Closer, err error) error {
+		if err != nil {
+			return err
+		}
+		return c.Close()
+	}
+	for name, operation := range map[string]func(vfs.FS) error{
+		"link": func(fs vfs.FS) error { return errors.Join(fs.Link("a", "b"), fs.Remove("b")) },
+		"lock": func(fs vfs.FS) error { return closed(fs.Lock("lock")) },
+		"reuse": func(fs vfs.FS) error {
+			err := closed(fs.ReuseForWrite("a", "b", vfs.WriteCategoryUnspecified))
+			return errors.Join(err, fs.Rename("b", "a"))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			const rounds = 20_000
+			d := NewDisk()
+			fs := d.FS()
+			if err := write(t, fs, "a", "x", true); err != nil {
+				t.Fatal(err)
+			}
+			var crashes sync.WaitGroup
+			defer crashes.Wait()
+			crashes.Go(func() {
+				for range rounds {
+					d.Crash(0, 1)
+				}
+			})
+			for range rounds {
+				if err := operation(fs); err != nil {
+					t.Fatal(err)
+				}
+			}
+		})
 	}
 }
