@@ -218,9 +218,8 @@ func TestRequestsAndAnswersArriveUnchanged(t *testing.T) {
 	})
 }
 
-// TestDisconnectFrom162c99bIsAnswered: that version sends DisconnectAs only if the
-// caller chose what happens to the grant.
-func TestDisconnectFrom162c99bIsAnswered(t *testing.T) {
+// Release 0.1 sends DisconnectAs only if the caller chose what happens to the grant.
+func TestPlainDisconnectIsAnswered(t *testing.T) {
 	inRig(t, rpc.RoleNode, func(t *testing.T, w *world, r *rig) {
 		m, err := r.raw.Do(t.Context(), &rpcpb.Request{Kind: &rpcpb.Request_Disconnect{Disconnect: &rpcpb.Ref{Tenant: "acme", Id: "crm"}}})
 		if err != nil || m.GetAccount().GetRef().GetId() != "crm" || !reflect.DeepEqual(w.got, []any{crm, model.RevokeAuto}) {

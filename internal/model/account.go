@@ -153,8 +153,8 @@ type Account struct {
 	// provider, see [Subject.GrantID]; empty: not known.
 	GrantID []byte
 	// WiderGrantID is the same for all accounts whose grants a revocation of this one ends
-	// too, although they belong to other clients, see [Subject.WiderGrantID]; empty: there
-	// are none, or it is not known.
+	// too, although they belong to other clients, see [Subject.WiderGrantID]. If there are none,
+	// it can hold a second id of this grant, by which other accounts may know it. Empty: not known.
 	WiderGrantID []byte
 	// Revoke is the disconnect's choice about the grant. It also holds for tokens that
 	// a refresh under way still brings. Empty: the account was not disconnected.
