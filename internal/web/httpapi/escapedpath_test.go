@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"net/http"
 	"net/http/httptest"
 	"testing"
 )
@@ -23,11 +24,48 @@ func TestEscapedPathBecomesPlain(t *testing.T) {
 		r := httptest.NewRequest("GET", account+c.sent, nil)
 		r.Header.Set(headerPathEscaped, c.header)
 		got := account + refused
-		if plain, err := withPlainPath(r); err == nil {
+		if _, plain, err := withPlainPath(httptest.NewRecorder(), r, ""); err == nil {
 			got = plain.URL.RequestURI()
 		}
 		if got != account+c.want {
 			t.Errorf("%s with %q: got %s, want %s", c.sent, c.header, got, c.want)
+		}
+	}
+}
+
+// A client keeps its headers when it follows a redirect.
+func TestRedirectLeadsToItsTargetWithAnEscapedPath(t *testing.T) {
+	const node, account = "https://grants.example", "/v1/proxy/acme/crm/"
+	ask := func(address, header string) (http.ResponseWriter, *http.Request) {
+		r := httptest.NewRequest("GET", address, nil)
+		r.Header.Set(headerPathEscaped, header)
+		w, plain, err := withPlainPath(httptest.NewRecorder(), r, node)
+		if err != nil {
+			t.Fatalf("%s: %v", address, err)
+		}
+		return w, plain
+	}
+	answer := func(header string, status int, location string) string {
+		w, _ := ask(account+"old", header)
+		w.Header().Set("Location", location)
+		w.WriteHeader(status)
+		return w.Header().Get("Location")
+	}
+	for _, target := range []string{"", "a/b", "/a", "projects/a%2Fb/x", "why%3F", "100%25", "a%20b?q=%26%2F", "https://files.example/a%3Ab"} {
+		for _, header := range []string{"", "false", "true"} {
+			_, followed := ask(answer(header, http.StatusFound, node+account+target), header)
+			if got := followed.URL.RequestURI(); got != account+target {
+				t.Errorf("with %q, a redirect to %s leads to %s", header, target, got)
+			}
+		}
+	}
+	for location, status := range map[string]int{
+		node + account + "a%2Fb":      http.StatusCreated,
+		node + account + "a#b%2Fc":    http.StatusFound,
+		"https://files.example/a%2Fb": http.StatusFound,
+	} {
+		if got := answer("true", status, location); got != location {
+			t.Errorf("%d: %s has become %s", status, location, got)
 		}
 	}
 }

@@ -20,7 +20,7 @@ func (a *api) forward(req *request) error {
 	}
 	w, r, done := req.withoutDeadlines()
 	defer done()
-	if r, err = withPlainPath(r); err != nil {
+	if w, r, err = withPlainPath(w, r, req.baseURL()); err != nil {
 		return err
 	}
 	ctx, stop := req.untilKeyEnds(r.Context())

@@ -1,3 +1,5 @@
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.File;
@@ -77,6 +79,11 @@ public class Calls {
         assert !seen.get("headers").toString().matches(".*(problem|escaped).*") : seen;
         seen = read(proxy.postProxiedPath("acme", "crm", "v3/contacts", null, true, Map.of("name", "Ada")));
         assert seen.get("body").getAsString().equals("{\"name\":\"Ada\"}") : seen;
+        var clearing = "{\"phone\":null}";
+        seen = read(proxy.patchProxiedPath("acme", "crm", "v3/contacts/1", null, true, clearing.getBytes(UTF_8)));
+        assert seen.get("body").getAsString().equals(clearing) : seen;
+        seen = read(proxy.getProxiedPath("acme", "crm", "old?redirect=/api/why%253F", null, true));
+        assert seen.get("path").getAsString().equals("/api/why?") : seen;
     }
 
     static void linksAndSessions() throws Exception {
