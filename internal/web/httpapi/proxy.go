@@ -20,14 +20,15 @@ func (a *api) forward(req *request) error {
 	}
 	w, r, done := req.withoutDeadlines()
 	defer done()
-	if w, r, err = withPlainPath(w, r, req.baseURL()); err != nil {
+	baseURL := req.baseURL()
+	if w, r, err = withPlainPath(w, r, baseURL); err != nil {
 		return err
 	}
 	ctx, stop := req.untilKeyEnds(r.Context())
 	defer stop()
 	r = r.WithContext(ctx)
 	account, path := splitAPIPath(r.URL.EscapedPath())
-	call := proxy.Call{Key: req.key, Ref: ref, Path: path, ProxyBaseURL: req.baseURL() + strings.TrimSuffix(account, "/")}
+	call := proxy.Call{Key: req.key, Ref: ref, Path: path, ProxyBaseURL: baseURL + strings.TrimSuffix(account, "/")}
 	pass := func() error {
 		if err := req.checkScope(ref); err != nil {
 			return err
