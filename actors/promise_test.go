@@ -225,7 +225,7 @@ func TestAnswerIsSafeBeforeItsLifetimeIsAskedFor(t *testing.T) {
 	})
 }
 
-// I4: dead means dead.
+// I4: no request for an invalid grant.
 
 func TestNothingIsSentForADisconnectedAccount(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
@@ -301,7 +301,7 @@ func TestCallersKeepToTheBackOff(t *testing.T) {
 	})
 }
 
-// I5: told exactly.
+// I5: atomic events.
 
 // A machine starts with its clock hours ahead and without a network; then the clock
 // is set.

@@ -1,8 +1,12 @@
 // Package schedule says what is next for an account, and wakes accounts when their time has come.
 //
-// An account has one entry in its shard's schedule, the field NextRefreshAt. A [Planner] is the only author of that
-// entry (plan.go), and the only one to interpret it (next.go). It is pure: it has no clock, no chance and no I/O.
-// uncertain.go has its rules for a refresh whose answer is lost, and spread.go those that even out the load.
+// An account has one entry in its shard's schedule, the field NextRefreshAt. A [Planner] computes that entry
+// (plan.go), and says which work it stands for (next.go). Callers that know the time already pass it to
+// [Planner.PlanAt], and [model.Account.Restore] sets the entry of an account from a backup without a Planner.
+// DESIGN.md lists who writes and reads the entry, and has the reasons for the times.
+//
+// A Planner has no clock and does no I/O. uncertain.go has its rules for a refresh whose answer is lost, and spread.go
+// those that even out the load.
 //
 // A [Scheduler] reads the entries in order of time. backlog.go has their order when many are overdue.
 package schedule
@@ -42,7 +46,7 @@ type Planner struct {
 type Task struct {
 	Work model.Work
 	At   time.Time
-	// Cause is set if a trouble of the account makes the work later than usual.
+	// Cause is set if a failure or a limit of the account makes the work later than usual.
 	Cause model.Cause
 }
 

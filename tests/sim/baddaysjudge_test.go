@@ -13,7 +13,7 @@ import (
 	"github.com/grantd/grantd/internal/node"
 )
 
-// These are the rows for days that meet a limit of the design, which docs/decide/reliability.md states.
+// These are the rows for days that meet a limit of the design, which docs/decide/limits.md states.
 const (
 	// After a restart, rotating grants that are revoked in the order of the schedule look like a stale copy.
 	limitLikeCopy = "limit: like a copy"
