@@ -49,6 +49,8 @@ var fields = map[string]field{
 	"integration":    {"integration", "Integration", "Enter the name of an integration. " + nameHint},
 	"url":            {"url", "URL", "Enter an address that this node can reach, such as https://app.example.com/hooks."},
 	"account":        {"account", "Account", "Write tenant/id, such as acme/crm."},
+
+	"client_secret_expires_on": {"client_secret_expires_on", "Day on which the secret expires", "Write a day such as 2027-06-30, or nothing."},
 }
 
 // named finds the field in a message of the API, such as: Field "ttl" must be …

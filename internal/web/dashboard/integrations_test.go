@@ -147,6 +147,28 @@ func TestOperatorSetsUpACustomersOwnIntegration(t *testing.T) {
 	}
 }
 
+func TestSetUpRecordsWhenTheSecretExpires(t *testing.T) {
+	w := apitest.NewWorld(t)
+	p := w.SignIn(t, apitest.AdminKey)
+	form := p.Get("/ui/start?provider=github").Body.String()
+	setUp := func(id, day string) string {
+		typed := filledIn(form, "id", id, "client_id", "c1", "secret", "s", "client_secret_expires_on", day)
+		return p.Post("/ui/start", typed...).Body.String()
+	}
+	for id, day := range map[string]string{"expiring": "2099-06-30", "lasting": ""} {
+		setUp(id, day)
+		if in, ok := w.Registry.Integrations.Integration(id); !ok || in.ClientSecretExpiresOn != day {
+			t.Errorf("the integration %s is %+v, want the day %q", id, in, day)
+		}
+	}
+
+	page := setUp("mistyped", "30.6.2099")
+	_, saved := w.Registry.Integrations.Integration("mistyped")
+	if saved || !strings.Contains(page, `value="30.6.2099"`) || !strings.Contains(page, "Write a day such as") {
+		t.Errorf("saved is %v after %s", saved, page)
+	}
+}
+
 // TestEveryProviderCanBeSetUp with the fields that its form has, so that a link can be made.
 func TestEveryProviderCanBeSetUp(t *testing.T) {
 	w := apitest.NewWorld(t)

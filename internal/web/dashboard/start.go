@@ -257,7 +257,7 @@ func newIntegrationOf(p wire.Provider, form url.Values) (wire.NewIntegration, er
 	}
 	n := wire.NewIntegration{
 		Provider: p.ID, ClientID: form.Get("client_id"), ClientSecret: wire.Secret(form.Get("secret")), ClientKey: wire.Secret(strings.TrimSpace(form.Get("client_key"))),
-		Scopes: scopes, Settings: map[string]json.RawMessage{},
+		ClientSecretExpiresOn: form.Get("client_secret_expires_on"), Scopes: scopes, Settings: map[string]json.RawMessage{},
 	}
 	for _, name := range []string{"issuer", "authorization_url", "token_url"} {
 		if address := clean.Text(form.Get(name)); address != "" {
