@@ -70,7 +70,7 @@ else
 endif
 
 .PHONY: version
-version: ## copy the number in VERSION to the program, the clients, the chart and openapi.json
+version: ## copy the number in VERSION to the program, the clients, the chart, the manual and openapi.json
 	$(GO) run ./scripts/version
 
 .PHONY: release

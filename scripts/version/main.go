@@ -18,6 +18,7 @@ var copies = map[string]string{
 	"internal/web/httpapi/openapi.json":            `"title": "grantd",\s+"version": "`,
 	"internal/web/httpapi/openapi/operations.json": `"title": "grantd",\s+"version": "`,
 	"deploy/helm/Chart.yaml":                       `^(?:version|appVersion): "`,
+	"docs/operate/kubernetes.md":                   `^  tag: "`,
 	"client/python/pyproject.toml":                 `^version = "`,
 	"client/js/package.json":                       `^  "version": "`,
 	"client/typescript/package.json":               npmClient,
