@@ -25,8 +25,8 @@ type TokenDetails struct {
 	// Why only the proxy can put the credential on a request: `signature`, `dpop`, `body`,
 	// `integration_secret` or `unknown`. Later versions can add reasons.
 	ProxyOnly string `json:"proxy_only,omitempty"`
-	// It is `true` for an API key or a password that grantd checks with the provider after a report, so that a
-	// mistaken report does no harm. Otherwise it is absent. It can change, so read it just before you report.
+	// It is `true` for an API key or a password that grantd checks with the provider after a report. A
+	// successful check discards the report. Otherwise the field is absent. It can change, so read it just before you report.
 	Checkable bool `json:"checkable,omitempty"`
 }
 

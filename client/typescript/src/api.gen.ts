@@ -3748,7 +3748,7 @@ export type TokenDetails = {
   attach?: TokenAttachment
   /** Why only the proxy can put the credential on a request: `signature`, `dpop`, `body`, `integration_secret` or `unknown`. Later versions can add reasons. */
   proxy_only?: string
-  /** It is `true` for an API key or a password that grantd checks with the provider after a report, so that a mistaken report does no harm. Otherwise it is absent. It can change, so read it just before you report. */
+  /** It is `true` for an API key or a password that grantd checks with the provider after a report. A successful check discards the report. Otherwise the field is absent. It can change, so read it just before you report. */
   checkable?: boolean
 }
 

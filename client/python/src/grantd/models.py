@@ -605,8 +605,8 @@ class TokenDetails:
     `integration_secret` or `unknown`. Later versions can add reasons."""
     checkable: bool = False
     """It is `true` for an API key or a password that grantd checks with the provider after a
-    report, so that a mistaken report does no harm. Otherwise it is absent. It can change, so read
-    it just before you report."""
+    report. A successful check discards the report. Otherwise the field is absent. It can change, so
+    read it just before you report."""
 
 
 @dataclass(frozen=True, kw_only=True)
