@@ -120,6 +120,7 @@ func (p *Provider) dropInapplicable(below *Provider, given func(name string) boo
 	}
 	p.keepOwnAPI(below, given)
 	p.dropForeignEndpoints(below, given)
+	p.dropRequiredScopes(below, given)
 	p.fitUserinfoSubject(below, given)
 	p.fitProfileRequest(below, given)
 	if p.RevocationURL != "" || below.RevocationURL == "" {

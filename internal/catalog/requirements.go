@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -29,11 +30,11 @@ const (
 // whether the authorization request would name any scope.
 func (p *Provider) UnmetRequirement(hasScopes bool) *Requirement {
 	for i, r := range p.Requirements {
-		met := r.Setting == "" || r.Setting == requiredScopes && hasScopes
-		if name, ok := strings.CutPrefix(r.Setting, requiredParameter); ok {
-			// An integration can also write the parameter into the query of its own authorization_url.
-			_, query, _ := strings.Cut(p.AuthorizationURL, "?")
-			met = p.AuthorizationParams[name] != "" || strings.Contains("&"+query, "&"+name+"=")
+		met := r.Setting == ""
+		if r.Setting == requiredScopes {
+			met = hasScopes || p.authorizationURLHas(cmp.Or(p.ScopeParameter, "scope"))
+		} else if name, ok := strings.CutPrefix(r.Setting, requiredParameter); ok {
+			met = p.AuthorizationParams[name] != "" || p.authorizationURLHas(name)
 		} else if name, ok := strings.CutPrefix(r.Setting, requiredVariable); ok {
 			// An integration that has replaced the URLs may no longer use the variable.
 			met = !slices.Contains(p.MissingVariables(), name)
@@ -43,6 +44,22 @@ func (p *Provider) UnmetRequirement(hasScopes bool) *Requirement {
 		}
 	}
 	return nil
+}
+
+// authorizationURLHas reports whether a parameter is in the query of authorization_url, where an integration can
+// also write it.
+func (p *Provider) authorizationURLHas(parameter string) bool {
+	_, query, _ := strings.Cut(p.AuthorizationURL, "?")
+	return strings.Contains("&"+query, "&"+parameter+"=")
+}
+
+// dropRequiredScopes removes the inherited requirement of scopes if people consent at another server than the
+// entry's. That server, such as a mock in an application's tests, is not known to need any.
+func (p *Provider) dropRequiredScopes(below *Provider, given func(name string) bool) {
+	if given("requirements") || authorityOf(p.AuthorizationURL) == authorityOf(below.AuthorizationURL) {
+		return
+	}
+	p.Requirements = slices.DeleteFunc(slices.Clone(p.Requirements), func(r Requirement) bool { return r.Setting == requiredScopes })
 }
 
 func checkRequirements(wrong *problems, p Provider) {

@@ -30,12 +30,24 @@ func (r *rig) integrate(provider, settings string) {
 func TestLinkNeedsTheSettingsThatTheEntryRequires(t *testing.T) {
 	for _, tc := range []struct {
 		provider, settings string
+		scopes             []string // the integration's
 		link               NewLink
 		missing            string
 	}{
 		{provider: "dynamics-365-finance", settings: `{}`, missing: "scopes"},
 		{provider: "dynamics-365-finance", settings: `{}`, link: NewLink{Scopes: []string{"https://acme.operations.dynamics.com/.default"}}},
 		{provider: "dynamics-365-finance", settings: `{"default_scopes": ["https://acme.operations.dynamics.com/.default"]}`},
+		{provider: "google", settings: `{}`, missing: "scopes"},
+		{provider: "google", settings: `{}`, link: NewLink{Scopes: []string{"openid"}}},
+		{provider: "google", settings: `{}`, scopes: []string{"openid"}},
+		{provider: "google", settings: `{"default_scopes": ["openid"]}`},
+		{provider: "google", settings: `{"authorization_url": "https://accounts.google.com/o/oauth2/auth"}`, missing: "scopes"},
+		{provider: "google", settings: `{"authorization_url": "https://accounts.google.com/o/oauth2/auth?scope=openid"}`},
+		{provider: "google", settings: `{"authorization_url": "https://mock.example/authorize"}`},
+		{provider: "microsoft", settings: `{}`, missing: "scopes"},
+		{provider: "microsoft", settings: `{}`, scopes: []string{"User.Read"}},
+		{provider: "microsoft-advertising", settings: `{}`}, // It has default scopes.
+		{provider: "box", settings: `{}`},                   // It takes the scopes from the app's registration.
 		{provider: "amazon-sp-api", settings: `{"authorization_params": {"version": "beta"}}`, missing: "authorization_params.application_id"},
 		{provider: "amazon-sp-api", settings: `{"authorization_params": {"application_id": "app"}}`},
 		{provider: "amazon-sp-api", settings: `{"authorization_url": "https://seller.example/consent?application_id=app"}`},
@@ -47,6 +59,9 @@ func TestLinkNeedsTheSettingsThatTheEntryRequires(t *testing.T) {
 	} {
 		bubble(t, func(t *testing.T, r *rig) {
 			r.integrate(tc.provider, tc.settings)
+			in := r.integrations["demo"]
+			in.Scopes = tc.scopes
+			r.integrations["demo"] = in
 			tc.link.Ref, tc.link.Integration = crm, "demo"
 			_, err := r.Create(t.Context(), tc.link)
 			if tc.missing == "" && err != nil || tc.missing != "" && (!errors.Is(err, model.ErrInvalid) || !strings.Contains(err.Error(), tc.missing)) {

@@ -20,10 +20,12 @@ func (in *Integration) Warnings() []string {
 		return all
 	}
 	scopes := in.ConsentScopes()
+	guideHasScopes := e.SetupGuide != nil && len(e.SetupGuide.Jobs) > 0
+	linksAreRefused := e.UnmetRequirement(false) != nil // missingSettings has said so
 	if len(scopes) == 0 && len(e.ScopesForRefresh) > 0 {
 		all = append(all, "The integration has no scopes, so a link without scopes of its own does not ask for "+strings.Join(e.ScopesForRefresh, " and ")+
 			". Unless the provider grants that by default, the grant will not last. Set the scopes that you need, and grantd adds it.")
-	} else if len(scopes) == 0 && e.SetupGuide != nil && len(e.SetupGuide.Jobs) > 0 {
+	} else if len(scopes) == 0 && guideHasScopes && !linksAreRefused {
 		all = append(all, "The integration has no scopes, so a link without scopes of its own asks for none. Unless the provider takes them from your app's registration, "+
 			"it refuses the link or grants little. The provider's set-up guide lists the scopes for common jobs.")
 	}

@@ -95,7 +95,8 @@ func TestMistakesInTheSetUpAreWarnedOf(t *testing.T) {
 		scopes   []string
 		want     string // empty: no warning
 	}{
-		{"google", nil, "has no scopes"},
+		{"google", nil, "Links need scopes"},
+		{"hubspot", nil, "has no scopes"},
 		{"google", []string{"openid", "gmail.send"}, "Did you mean https://www.googleapis.com/auth/gmail.send?"},
 		{"google", []string{"openid", "https://www.googleapis.com/auth/gmail.insert"}, ""},
 		{"gitea", []string{"openid"}, "no value for host"},

@@ -84,7 +84,11 @@ error_description_field: error_description
 terminal_errors: [admin_policy_enforced, policy_enforced, Account_restricted]
 login_hint_parameter: login_hint
 account_chooser_params: {prompt: select_account}
+requirements:
+  - setting: scopes
+    text: Name at least one scope, in the integration or in each link. Google shows an error page for a link without scopes.
 sources:
+  - github.com/jaredhanson/passport-google-oauth2/issues/76 and others, the error page without scopes (2026-12-31)
   - general knowledge, login_hint and select_account (2026-12-31)
   - googleapis/google-auth-library-python oauth2/service_account.py, the assertion (2026-12-31)
   - public code, one comparison with the live token endpoint, the refusals of an assertion (2026-12-31)

@@ -55,7 +55,11 @@ holder_email: [answer.id_token.email, answer.id_token.preferred_username, answer
 organisation_id: [answer.id_token.tid, answer.access_token.tid]
 login_hint_parameter: login_hint
 account_chooser_params: {prompt: select_account}
+requirements:
+  - setting: scopes
+    text: Name at least one scope, in the integration or in each link. Microsoft refuses a link without scopes.
 sources:
+  - public code, several repositories agree on 900144, an authorization request without scopes (2026-12-31)
   - MicrosoftDocs/entra-docs v2-admin-consent.md and application-sign-in-unexpected-user-consent-error.md, approval; public code, 90095 (2026-12-31)
   - npm @auth/core 0.41.3, the claims of an ID token; general knowledge, those of an access token, login_hint and select_account (2026-12-31)
   - MicrosoftDocs/entra-docs identity-platform/v2-oauth2-client-creds-grant-flow.md, the scope of a machine account (2026-12-31)
