@@ -82,7 +82,7 @@ func (d *badDay) run(ctx context.Context, t *trial) (_ *waits, err error) {
 	if !d.revokes {
 		length += dayRecovery
 	}
-	w := t.load(ctx, inRounds(dayRate, length, len(t.accounts)), maxCallers, func(begin time.Time) {
+	w := t.load(ctx, inRounds(dayRate, length, len(t.accounts)), connectedCallers, func(begin time.Time) {
 		sleepUntil(ctx, begin.Add(dayCalm))
 		if err = t.beginTrouble(); err == nil && !d.revokes {
 			sleepUntil(ctx, begin.Add(dayCalm+dayTrouble))

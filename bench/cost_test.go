@@ -97,7 +97,7 @@ func TestCostsInTheOutput(t *testing.T) {
 		},
 		"a run without a cost": {
 			[]Result{run(900, nil, "no bytes"), {Strategy: "s", CostNote: "no cost"}},
-			[]string{"TOKENS/S\n", "for s, no cost"},
+			[]string{"P99 IF VALID\n", "for s, no cost"},
 		},
 	} {
 		report := Report{Tables: []Table{{Title: "t", Results: []Result{summarise(c.runs)}}}}

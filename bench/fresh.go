@@ -60,11 +60,11 @@ func (t *trial) saturate(ctx context.Context, during time.Duration) *waits {
 	t.env.meter.reset()
 	var next atomic.Int64
 	begin := time.Now()
-	all := t.crowd(freshCallers, func(c caller, into *waits) {
+	all := t.startCallers(freshCallers, func(c caller, into *waits) {
 		for now := time.Now(); now.Sub(begin) < during && ctx.Err() == nil; now = time.Now() {
 			t.ask(ctx, c, request{account: int(next.Add(1)) % len(t.accounts)}, now, into)
 		}
-	})()
+	}).wait()
 	all.perSecond = float64(all.times.TotalCount()) / time.Since(begin).Seconds()
 	return all
 }

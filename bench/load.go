@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"context"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/HdrHistogram/hdrhistogram-go"
 	"golang.org/x/sys/unix"
+
+	"github.com/grantd/grantd/wire"
 )
 
 // request is a request for the token of an account that is due at a time after the begin.
@@ -31,14 +34,19 @@ const maxWait = int64(10 * time.Minute / time.Microsecond)
 type waits struct {
 	mu     sync.Mutex
 	times  *hdrhistogram.Histogram // of those who got a token, in microseconds
+	valid  *hdrhistogram.Histogram // the same, of those who needed no refresh
 	failed int                     // callers without a token that the provider accepts
 	// unserved has the accounts whose last caller got no token.
 	unserved  map[int]bool
-	perSecond float64 // see [Result]
+	handouts  map[int]handout // the newest of each account
+	perSecond float64         // see [Result]
 }
 
 func newWaits() *waits {
-	return &waits{times: hdrhistogram.New(1, maxWait, 3), unserved: make(map[int]bool)}
+	return &waits{
+		times: hdrhistogram.New(1, maxWait, 3), valid: hdrhistogram.New(1, maxWait, 3),
+		unserved: make(map[int]bool), handouts: make(map[int]handout),
+	}
 }
 
 // note notes how a request ended. Callers who hang up on purpose have not failed.
@@ -56,6 +64,26 @@ func (w *waits) note(r request, waited time.Duration, served bool) {
 	}
 }
 
+// handout is a token, and when the first caller got it.
+type handout struct {
+	token wire.Secret
+	at    time.Time
+}
+
+// noteToken also counts a request among those that needed no refresh, if the strategy surely had its token when
+// the request was due. That is so for the account's imported token, and for one that another caller had got.
+func (w *waits) noteToken(account int, token wire.Secret, imported bool, due time.Time, waited time.Duration) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	first := w.handouts[account]
+	switch {
+	case imported || first.token == token && first.at.Before(due):
+		_ = w.valid.RecordValue(min(waited.Microseconds(), maxWait)) // it is within the range
+	case first.token != token:
+		w.handouts[account] = handout{token, due.Add(waited)}
+	}
+}
+
 // ask sends a request that was due at a time, and notes how it ended.
 func (t *trial) ask(ctx context.Context, c caller, r request, due time.Time, into *waits) {
 	token, err := c.ask(ctx, accountName(r.account), due.Add(cmp.Or(r.patience, patience)))
@@ -66,26 +94,49 @@ func (t *trial) ask(ctx context.Context, c caller, r request, due time.Time, int
 	}
 	served := err == nil && t.works(token, r.account, due)
 	into.note(r, waited, served)
+	if served {
+		into.noteToken(r.account, token, token == t.accounts[r.account].AccessToken, due, waited)
+	}
 	if day != nil {
 		t.harm.note(r.account, day.concerns(r.account), due, waited, served)
 	}
 }
 
-// crowd connects callers, and runs each in a goroutine. wait returns when all have ended.
-func (t *trial) crowd(count int, each func(c caller, into *waits)) (wait func() *waits) {
-	all := newWaits()
-	var work sync.WaitGroup
+// callerPool runs callers, each in a goroutine with a connection of its own.
+type callerPool struct {
+	manager manager
+	each    func(c caller, into *waits)
+	waits   *waits
+	size    int
+	work    sync.WaitGroup
+}
+
+// startCallers returns when so many callers are connected.
+func (t *trial) startCallers(count int, each func(c caller, into *waits)) *callerPool {
+	p := &callerPool{manager: t.manager, each: each, waits: newWaits(), size: count}
 	for number := range count {
 		c := t.manager.caller(number)
-		work.Go(func() {
-			defer c.close()
-			each(c, all)
-		})
+		p.work.Go(func() { p.run(c) })
 	}
-	return func() *waits {
-		work.Wait()
-		return all
-	}
+	return p
+}
+
+// grow adds a caller, which connects in the background.
+func (p *callerPool) grow() {
+	number := p.size
+	p.size++
+	p.work.Go(func() { p.run(p.manager.caller(number)) })
+}
+
+func (p *callerPool) run(c caller) {
+	defer c.close()
+	p.each(c, p.waits)
+}
+
+// wait returns when all callers have finished.
+func (p *callerPool) wait() *waits {
+	p.work.Wait()
+	return p.waits
 }
 
 // measure is [trial.load] for a scenario: it kills a process half-way if the strategy says so.
@@ -106,13 +157,16 @@ func (t *trial) measure(ctx context.Context, requests []request, callers int) (*
 }
 
 // load gives each request to a free caller when it is due. The requests are in the order of their times.
-// What runs beside them gets the time of the begin.
+// At most [connectedCallers] connect beforehand, and the others when no caller is free. What runs beside
+// them gets the time of the begin.
 func (t *trial) load(ctx context.Context, requests []request, callers int, beside ...func(begin time.Time)) *waits {
 	var begin time.Time // written before the first request is sent
 	due := make(chan request, len(requests))
-	wait := t.crowd(min(callers, len(requests)), func(c caller, into *waits) {
+	var unanswered atomic.Int64
+	pool := t.startCallers(min(callers, connectedCallers, len(requests)), func(c caller, into *waits) {
 		for r := range due {
 			t.ask(ctx, c, r, begin.Add(r.at), into)
+			unanswered.Add(-1)
 		}
 	})
 	t.env.meter.reset()
@@ -131,10 +185,13 @@ func (t *trial) load(ctx context.Context, requests []request, callers int, besid
 		if !pause(ctx, begin.Add(r.at)) {
 			break
 		}
+		if unanswered.Add(1) > int64(pool.size) && pool.size < callers {
+			pool.grow()
+		}
 		due <- r
 	}
 	close(due)
-	return wait()
+	return pool.wait()
 }
 
 // pause is [sleepUntil] with a precision of microseconds. Go's timers fire up to a millisecond late in an

@@ -29,6 +29,9 @@ func (r *Report) WriteMarkdown(w io.Writer) error {
 		return withRange(r, func(r Result) float64 { return float64(r.GrantsLost) }, 0)
 	})
 	r.writeMarkdownTable(&b, "The 99th percentile of the waiting time, in milliseconds", func(t Table) bool { return !saturated(t) }, waitCell)
+	r.writeMarkdownTable(&b, "The same for callers whose token needed no refresh", Table.mixesValidAndExpired, func(r Result) string {
+		return millisecondsCell(r, func(r Result) float64 { return r.ValidP99 })
+	})
 	r.writeMarkdownTable(&b, "Requests to the provider", Table.refreshes, func(r Result) string {
 		return withRange(r, func(r Result) float64 { return float64(r.ProviderRequests) }, 0)
 	})
@@ -92,18 +95,21 @@ const noFigure = "–"
 // waitCell shows the 99th percentile. That covers only the callers who got a token, so the others are named
 // beside it.
 func waitCell(r Result) string {
-	text := noFigure
-	if p99 := r.Waits.P99; p99 > 0 {
-		digits := 0
-		if p99 < 10 {
-			digits = 1
-		}
-		text = withRange(r, func(r Result) float64 { return r.Waits.P99 }, digits)
-	}
+	text := millisecondsCell(r, func(r Result) float64 { return r.Waits.P99 })
 	if _, most := r.extremes(); most.Failed > 0 {
 		text += "; " + withRange(r, func(r Result) float64 { return float64(r.Failed) }, 0) + " of " + grouped(float64(r.Requests), 0) + " calls failed"
 	}
 	return text
+}
+
+func millisecondsCell(r Result, figure func(Result) float64) string {
+	switch value := figure(r); {
+	case value == 0:
+		return noFigure
+	case value < 10:
+		return withRange(r, figure, 1)
+	}
+	return withRange(r, figure, 0)
 }
 
 func cpuCell(r Result) string {

@@ -59,6 +59,9 @@ type Result struct {
 	ProviderRequests int   `json:"provider_requests"`
 	ProviderPeak     int   `json:"provider_peak"`
 	Waits            Waits `json:"wait_ms"` // of requests that got a token
+	// ValidP99 is the 99th percentile of the waits for tokens that the strategy surely had before the request, in
+	// milliseconds. It shows whether those callers wait behind the refreshes of others. 0: there were none.
+	ValidP99 float64 `json:"valid_p99_ms,omitempty"`
 	// PerSecond is how many tokens callers got at most; 0: that was not measured.
 	PerSecond float64 `json:"per_second,omitempty"`
 	// LateStart is by how many seconds the callers began later than the scenario says, because the strategy
@@ -137,10 +140,11 @@ func (t Table) writeHarm(out io.Writer) {
 }
 
 func (t Table) writeWaits(out io.Writer) {
-	fmt.Fprintln(out, "STRATEGY\tGRANTS LOST\tSTUCK\tCALLS FAILED\tREFRESHES\tPEAK/S\tP50\tP99\tP99.9\tMAX\tTOKENS/S"+t.costHeader())
+	fmt.Fprintln(out, "STRATEGY\tGRANTS LOST\tSTUCK\tCALLS FAILED\tREFRESHES\tPEAK/S\tP50\tP99\tP99.9\tMAX\tTOKENS/S\tP99 IF VALID"+t.costHeader())
 	row := func(name string, r Result) {
-		fmt.Fprintf(out, "%s\t%d of %d\t%d\t%d of %d\t%d\t%d\t%s\t%s\t%s\t%s\t%s%s\n", name, r.GrantsLost, r.Accounts, r.Stuck, r.Failed, r.Requests,
-			r.ProviderRequests, r.ProviderPeak, ms(r.Waits.P50), ms(r.Waits.P99), ms(r.Waits.P999), ms(r.Waits.Max), whole(r.PerSecond), t.costCells(r))
+		fmt.Fprintf(out, "%s\t%d of %d\t%d\t%d of %d\t%d\t%d\t%s\t%s\t%s\t%s\t%s\t%s%s\n", name, r.GrantsLost, r.Accounts, r.Stuck, r.Failed, r.Requests,
+			r.ProviderRequests, r.ProviderPeak, ms(r.Waits.P50), ms(r.Waits.P99), ms(r.Waits.P999), ms(r.Waits.Max), whole(r.PerSecond),
+			ms(r.ValidP99), t.costCells(r))
 	}
 	for _, r := range t.Results {
 		row(r.Strategy, r)
@@ -168,6 +172,11 @@ func (t Table) notes() (notes []string) {
 // refreshes reports whether any strategy has refreshed a token in the scenario.
 func (t Table) refreshes() bool {
 	return slices.ContainsFunc(t.Results, func(r Result) bool { return r.ProviderRequests > 0 })
+}
+
+// mixesValidAndExpired reports whether tokens were refreshed while other callers asked for valid ones.
+func (t Table) mixesValidAndExpired() bool {
+	return t.refreshes() && slices.ContainsFunc(t.Results, func(r Result) bool { return r.ValidP99 > 0 })
 }
 
 func ms(v float64) string {

@@ -34,6 +34,7 @@ func combine(runs []Result, statistic func([]float64) float64) Result {
 		return int(math.Ceil(over(runs, func(r Result) float64 { return float64(figure(r)) })))
 	}
 	served := slices.DeleteFunc(slices.Clone(runs), func(r Result) bool { return len(r.Waits.Curve) == 0 })
+	hadValid := slices.DeleteFunc(slices.Clone(runs), func(r Result) bool { return r.ValidP99 == 0 })
 	all := Result{
 		Strategy: runs[0].Strategy, rival: runs[0].rival,
 		Accounts:         count(func(r Result) int { return r.Accounts }),
@@ -45,6 +46,7 @@ func combine(runs []Result, statistic func([]float64) float64) Result {
 		ProviderPeak:     count(func(r Result) int { return r.ProviderPeak }),
 		PerSecond:        over(runs, func(r Result) float64 { return r.PerSecond }),
 		LateStart:        over(runs, func(r Result) float64 { return r.LateStart }),
+		ValidP99:         over(hadValid, func(r Result) float64 { return r.ValidP99 }),
 		Waits: Waits{
 			P50:  over(served, func(r Result) float64 { return r.Waits.P50 }),
 			P90:  over(served, func(r Result) float64 { return r.Waits.P90 }),

@@ -84,8 +84,8 @@ func TestOutputOfOneRunHasNoRange(t *testing.T) {
 	r.LateStart = 0
 	table := Table{Scenario: "hot", Title: "a title", Results: []Result{summarise([]Result{r})}}
 	const want = `hot: a title
-STRATEGY  GRANTS LOST  STUCK  CALLS FAILED  REFRESHES  PEAK/S  P50     P99     P99.9   MAX     TOKENS/S
-s         2 of 2       2      2 of 2        2          2       2.0 ms  2.0 ms  2.0 ms  2.0 ms  2
+STRATEGY  GRANTS LOST  STUCK  CALLS FAILED  REFRESHES  PEAK/S  P50     P99     P99.9   MAX     TOKENS/S  P99 IF VALID
+s         2 of 2       2      2 of 2        2          2       2.0 ms  2.0 ms  2.0 ms  2.0 ms  2         2.0 ms
 
 `
 	var text strings.Builder
@@ -106,10 +106,10 @@ func TestOutputOfSeveralRuns(t *testing.T) {
 		{Scenario: "fresh", Title: "valid", Results: []Result{{Strategy: "s", PerSecond: 24810}}, LeftOut: []LeftOut{{"redis", "it is missing"}}},
 	}}
 	const want = `hot: expired (median of 3 runs)
-STRATEGY  GRANTS LOST  STUCK  CALLS FAILED  REFRESHES  PEAK/S  P50  P99      P99.9  MAX  TOKENS/S
-s         0 of 1       0      0 of 1000     1          0       -    1200 ms  -      -    -
-  min     0 of 1       0      0 of 1000     1          0       -    80 ms    -      -    -
-  max     0 of 1       0      7 of 1000     1          0       -    2500 ms  -      -    -
+STRATEGY  GRANTS LOST  STUCK  CALLS FAILED  REFRESHES  PEAK/S  P50  P99      P99.9  MAX  TOKENS/S  P99 IF VALID
+s         0 of 1       0      0 of 1000     1          0       -    1200 ms  -      -    -         -
+  min     0 of 1       0      0 of 1000     1          0       -    80 ms    -      -    -         -
+  max     0 of 1       0      7 of 1000     1          0       -    2500 ms  -      -    -         -
 s took so long to accept the accounts that its callers began 2.0 s late, so its figures cannot be compared
 
 Each figure is the median of 3 runs. If the runs differ, their range follows in brackets.

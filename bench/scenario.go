@@ -45,8 +45,10 @@ const (
 	forgives = time.Minute
 	// expired is what is left of a token that has expired.
 	expired = -time.Second
-	// maxCallers bounds the connections of a scenario.
-	maxCallers = 1000
+	// connectedCallers are connected when a scenario begins. While all of them wait for refreshes, further ones
+	// connect, up to maxCallers, so that a request for a valid token does not queue in the benchmark itself.
+	connectedCallers = 1000
+	maxCallers       = 8000
 )
 
 // answersAfter returns the faults of a provider that takes a time to answer, and rotates in the middle of it.

@@ -125,7 +125,8 @@ const lastPatience = 75 * time.Second
 func (t *trial) result(ctx context.Context, w *waits) Result {
 	result := Result{
 		Strategy: t.strategy.Name, Accounts: len(t.accounts), Requests: int(w.times.TotalCount()) + w.failed, Failed: w.failed,
-		Waits: waitsOf(w.times), PerSecond: w.perSecond, LateStart: t.lateStart.Seconds(), rival: t.strategy.rival,
+		Waits: waitsOf(w.times), ValidP99: waitsOf(w.valid).P99,
+		PerSecond: w.perSecond, LateStart: t.lateStart.Seconds(), rival: t.strategy.rival,
 	}
 	result.Cost, result.CostNote = t.cost(result.Requests)
 	t.provider.recover()
@@ -136,7 +137,7 @@ func (t *trial) result(ctx context.Context, w *waits) Result {
 	for number := range w.unserved {
 		again = append(again, request{account: number, patience: lastPatience})
 	}
-	unserved := t.load(ctx, again, maxCallers).unserved
+	unserved := t.load(ctx, again, connectedCallers).unserved
 	result.ProviderRequests, result.ProviderPeak = t.provider.refreshes()
 	for number, a := range t.accounts {
 		if !t.provider.GrantAlive(a.id) && !t.scenario.day.dooms(number) {
