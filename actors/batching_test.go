@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/actors/schedule"
+	"github.com/grantd/grantd/cluster/ring"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -101,6 +103,21 @@ func TestBacklogOfTheScheduleHasNoCallerRefused(t *testing.T) {
 		}
 		callers.Wait()
 		time.Sleep(time.Minute)
+		r.kept()
+	})
+}
+
+func TestShardWithFewRefreshesSchedulesThemFurtherApart(t *testing.T) {
+	bubble(t, func(t *testing.T, r *rig) {
+		refs := r.accounts("demo", 50*shards, 10*time.Minute)
+		time.Sleep(80 * time.Minute) // for the second refresh of each
+		for _, ref := range refs {
+			at := r.get(ref).Schedule.NextRefreshAt
+			moments := schedule.Moments{Shard: int(ring.ShardOf(ref, shards)), Step: schedule.MaxRefreshStep}
+			if !moments.Before(at).Equal(at) {
+				t.Errorf("%s is refreshed at %v, between two moments of its shard", ref, at)
+			}
+		}
 		r.kept()
 	})
 }

@@ -11,7 +11,8 @@ import (
 
 // planner returns the facts for the schedule of an account that the record and the clock give.
 func (sh *shard) planner(rec *model.Account, now time.Time) schedule.Planner {
-	p := schedule.Planner{Policy: &sh.sys.policy, Integration: sh.sys.integration(rec.Integration), Now: now.UTC(), Draw: rand.Float64(), Shard: sh.id}
+	p := schedule.Planner{Policy: &sh.sys.policy, Integration: sh.sys.integration(rec.Integration), Now: now.UTC(), Draw: rand.Float64()}
+	p.Moments = schedule.Moments{Shard: sh.id, Step: sh.newTokens.Step(now)}
 	led := sh.ledSince.Load()
 	p.UseInDoubt = !rec.Schedule.Resting && led != nil && rec.Credential.LastRefreshAt.Before(*led)
 	if rec.LacksRefreshToken() && !rec.CanServe(0, now) {

@@ -104,6 +104,9 @@ func (a *account) commit(d *protocol.Draft) error {
 	}
 	sys.counters.countChange(change)
 	after := change.After
+	if after.Credential.Generation != a.rec.Credential.Generation && after.Renews() {
+		a.shard.newTokens.Add(time.Now())
+	}
 	a.exists, a.rec, a.rev, a.loaded = true, &after, rev, true
 	a.publish()
 	a.shard.sched.EntryWritten(model.Due{At: after.Schedule.NextRefreshAt, Ref: a.ref, Integration: after.Integration})

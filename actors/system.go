@@ -169,6 +169,8 @@ type shard struct {
 	store Store
 	actor *actor.PID // its shardActor
 	sched *schedule.Scheduler
+	// newTokens decides how far apart the moments are for which refreshes are scheduled.
+	newTokens schedule.TokenRate
 	// revoker ends grants of disconnected accounts at their providers.
 	revoker *revocation.Revoker
 	// awaitsLookupSearch is set while the shard is in the system's lookupSearches.

@@ -27,7 +27,7 @@ type Planner struct {
 	Integration *integration.Integration
 	Now         time.Time
 	Draw        float64 // a random number of [0,1)
-	Shard       int
+	Moments     Moments
 	Request     Request // of the record's claim
 	// EarlyRetry is when a caller without a token may cut the back-off short; zero: not at all.
 	EarlyRetry time.Time

@@ -1,6 +1,7 @@
 package schedule
 
 import (
+	"cmp"
 	"math/bits"
 	"math/rand/v2"
 	"sync"
@@ -14,7 +15,7 @@ import (
 
 const (
 	// RefreshStep is the time between two moments for which a shard's refreshes are scheduled, unless their
-	// tokens are short-lived.
+	// tokens are short-lived, or the shard has few refreshes (rate.go).
 	RefreshStep = 1600 * time.Millisecond
 	// refreshTurns is how many moments of each step the shards share among them, so that the nodes and the
 	// providers get an even load. It is a power of two.
@@ -26,26 +27,38 @@ const (
 	minRefreshStep = RefreshStep / 16
 )
 
-// AlignRefresh returns the last moment, up to at, for which the shard's refreshes are scheduled.
-func AlignRefresh(at time.Time, shard int) time.Time { return alignTo(RefreshStep, at, shard) }
+// Moments are the times for which a shard's refreshes are scheduled.
+type Moments struct {
+	Shard int
+	// Step is the time between two of them, from [StepFor]; 0: [RefreshStep].
+	Step time.Duration
+}
 
-// alignTo is AlignRefresh for any step. Reversing the bits of the shard's number spreads any number of
-// shards evenly over the turns.
+// Before returns the last moment up to at.
+func (m Moments) Before(at time.Time) time.Time {
+	return alignTo(cmp.Or(m.Step, RefreshStep), at, m.Shard)
+}
+
+// alignTo is [Moments.Before] for any step. Reversing the bits of the shard's number spreads any number of shards
+// evenly over the turns. A step longer than RefreshStep has some of that step's moments, so that refreshes
+// which were planned with different steps still meet.
 func alignTo(step time.Duration, at time.Time, shard int) time.Time {
-	offset := step / refreshTurns * time.Duration(bits.Reverse8(uint8(shard))/(256/refreshTurns))
+	short := min(step, RefreshStep)
+	offset := short / refreshTurns * time.Duration(bits.Reverse8(uint8(shard))/(256/refreshTurns))
+	offset += short * (time.Duration(shard/4) % (step / short)) // the lowest two bits have chosen the quarter
 	return at.Add(-offset).Truncate(step).Add(offset)
 }
 
-// alignWithin moves a time to one of the shard's moments between first and last. It leaves the time as it is if
-// those are too close together.
-func alignWithin(first, last, at time.Time, shard int) time.Time {
-	step := RefreshStep
+// within moves a time to one of the moments between first and last. It leaves the time as it is if those are too
+// close together.
+func (m Moments) within(first, last, at time.Time) time.Time {
+	step := cmp.Or(m.Step, RefreshStep)
 	for step*minStepsInMargins > last.Sub(first) {
 		if step /= 2; step < minRefreshStep {
 			return at
 		}
 	}
-	if at = alignTo(step, at, shard); at.Before(first) {
+	if at = alignTo(step, at, m.Shard); at.Before(first) {
 		return at.Add(step)
 	}
 	return at
@@ -84,7 +97,7 @@ type secondCount struct {
 // PlanFirst moves the usual entry of an account that was imported or adopted together with many others.
 func (p *Planner) PlanFirst(a *model.Account, others *FirstRefreshes) {
 	if !a.Schedule.NextRefreshAt.IsZero() && a.Renews() {
-		a.Schedule.NextRefreshAt = others.place(a.Integration, p.Shard, a.Schedule.NextRefreshAt, p.Now)
+		a.Schedule.NextRefreshAt = others.place(a.Integration, p.Moments.Shard, a.Schedule.NextRefreshAt, p.Now)
 	}
 }
 
@@ -108,7 +121,7 @@ func (f *FirstRefreshes) place(integration string, shard int, due, now time.Time
 func (f *FirstRefreshes) avoidCrowd(shard int, due, now time.Time) time.Time {
 	if crowd := f.count(due).refreshes; crowd >= firstRefreshCrowd {
 		first := due.Add(-min(due.Sub(now), maxBroughtForward))
-		other := alignWithin(first, due, first.Add(rand.N(due.Sub(first))), shard)
+		other := Moments{Shard: shard}.within(first, due, first.Add(rand.N(due.Sub(first))))
 		if f.count(other).refreshes+firstRefreshCrowd <= crowd {
 			due = other
 		}

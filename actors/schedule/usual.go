@@ -28,13 +28,13 @@ func (p *Planner) usual(a *model.Account, unused bool) (at time.Time) {
 		// The token expires only if nobody uses it, and the next caller then gets another one.
 	case a.Credential.ExpiresAt.IsZero():
 	case a.Credential.LastRefreshAt.IsZero() || a.Credential.TokenIssuedAt().After(a.Credential.ExpiresAt):
-		at = refreshAt(p.Policy, p.Now, a.Credential.ExpiresAt, p.Draw, p.Shard)
+		at = refreshAt(p.Policy, p.Now, a.Credential.ExpiresAt, p.Draw, p.Moments)
 	default:
-		at = refreshAt(p.Policy, a.Credential.TokenIssuedAt(), a.Credential.ExpiresAt, p.Draw, p.Shard)
+		at = refreshAt(p.Policy, a.Credential.TokenIssuedAt(), a.Credential.ExpiresAt, p.Draw, p.Moments)
 	}
 	if unused && !at.IsZero() {
 		if rest := p.Integration.LongestRest(a, p.Policy.RestInterval, p.Now); rest > 0 {
-			at = instant.Max(at, AlignRefresh(p.Now.Add(rest-p.drawn(rest/4)), p.Shard))
+			at = instant.Max(at, p.Moments.Before(p.Now.Add(rest-p.drawn(rest/4))))
 		}
 	}
 	if a.HasRefreshToken() {
@@ -65,14 +65,14 @@ func margin(p *policy.Policy, lifetime time.Duration, r float64) time.Duration {
 }
 
 // refreshAt is when a token that was issued and expires at these times is refreshed, for a draw r of [0,1)
-// and the account's shard. It is never before issued.
-func refreshAt(p *policy.Policy, issued, expires time.Time, r float64, shard int) time.Time {
+// and the moments of the account's shard. It is never before issued.
+func refreshAt(p *policy.Policy, issued, expires time.Time, r float64, moments Moments) time.Time {
 	lifetime := expires.Sub(issued)
 	if lifetime <= 0 {
 		return issued
 	}
 	before := func(r float64) time.Time { return expires.Add(-margin(p, lifetime, r)) }
-	return alignWithin(before(1), before(0), before(r), shard)
+	return moments.within(before(1), before(0), before(r))
 }
 
 // keepAlive brings a refresh forward to 80 % of the time that the refresh token has left, if that is known.

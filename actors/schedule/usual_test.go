@@ -16,7 +16,7 @@ func TestRefreshHappensOneToThreeMinutesBeforeExpiry(t *testing.T) {
 	p := new(policy.Policy{}.WithDefaults())
 	for _, lifetime := range []time.Duration{10 * time.Minute, time.Hour, 24 * time.Hour, 90 * 24 * time.Hour} {
 		for _, r := range []float64{0, 0.25, 0.5, 0.999999} {
-			before := t0.Add(lifetime).Sub(refreshAt(p, t0, t0.Add(lifetime), r, 0))
+			before := t0.Add(lifetime).Sub(refreshAt(p, t0, t0.Add(lifetime), r, Moments{}))
 			if before < time.Minute || before > 3*time.Minute {
 				t.Errorf("lifetime %v, draw %v: refreshed %v before expiry, want 1 to 3 minutes", lifetime, r, before)
 			}
@@ -36,7 +36,7 @@ func TestRefreshesOfAShardAreScheduledTogetherWithinTheirMargins(t *testing.T) {
 				for _, r := range []float64{0, random.Float64(), random.Float64(), 0.999999} {
 					issued := t0.Add(time.Duration(random.Int64N(int64(time.Minute))))
 					expires := issued.Add(c.lifetime)
-					at := refreshAt(p, issued, expires, r, shard)
+					at := refreshAt(p, issued, expires, r, Moments{Shard: shard})
 					if before := expires.Sub(at); before < margin(p, c.lifetime, 0) || before > margin(p, c.lifetime, 1) {
 						t.Errorf("lifetime %v, draw %v: refreshed %v before expiry", c.lifetime, r, before)
 					}
@@ -58,7 +58,7 @@ func TestRefreshesOfAShardAreScheduledTogetherWithinTheirMargins(t *testing.T) {
 	}
 	p.MarginMax = p.MarginMin
 	expires := t0.Add(time.Hour + 37*time.Millisecond)
-	if before := expires.Sub(refreshAt(p, t0, expires, 0.5, 3)); before != p.MarginMin {
+	if before := expires.Sub(refreshAt(p, t0, expires, 0.5, Moments{Shard: 3})); before != p.MarginMin {
 		t.Errorf("with equal margins, refreshed %v before expiry", before)
 	}
 }
@@ -77,7 +77,7 @@ func TestShortLivedTokensAreRefreshedInProportion(t *testing.T) {
 		{0, 0.5, 0},
 		{-time.Hour, 0.5, -time.Hour}, // expired on arrival: at once, that is when it was issued
 	} {
-		if got := t0.Add(tc.lifetime).Sub(refreshAt(p, t0, t0.Add(tc.lifetime), tc.draw, 0)); got < tc.before || got > tc.before+min(RefreshStep, tc.before.Abs()/4) {
+		if got := t0.Add(tc.lifetime).Sub(refreshAt(p, t0, t0.Add(tc.lifetime), tc.draw, Moments{})); got < tc.before || got > tc.before+min(RefreshStep, tc.before.Abs()/4) {
 			t.Errorf("lifetime %v, draw %v: refreshed %v before expiry, want %v", tc.lifetime, tc.draw, got, tc.before)
 		}
 	}
@@ -137,7 +137,7 @@ func FuzzRefreshTimeLiesBetweenIssueAndExpiry(f *testing.F) {
 			t.Skip()
 		}
 		issued, expires := t0, t0.Add(time.Duration(seconds)*time.Second)
-		at := refreshAt(p, issued, expires, draw, 0)
+		at := refreshAt(p, issued, expires, draw, Moments{})
 		if at.Before(issued) || seconds > 0 && at.After(expires) {
 			t.Errorf("issued %v, expires %v: refreshed at %v", issued, expires, at)
 		}
@@ -149,7 +149,7 @@ func TestJitterSpreadsRefreshes(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	buckets := map[int]int{}
 	for range 12_000 {
-		before := t0.Add(time.Hour).Sub(refreshAt(p, t0, t0.Add(time.Hour), r.Float64(), r.IntN(32)))
+		before := t0.Add(time.Hour).Sub(refreshAt(p, t0, t0.Add(time.Hour), r.Float64(), Moments{Shard: r.IntN(32)}))
 		buckets[int((before-time.Minute)/(10*time.Second))]++
 	}
 	for b := range 12 {

@@ -217,14 +217,15 @@ func (f *filler) fillShards(ctx context.Context) (latest time.Time, err error) {
 
 // fillShard writes the accounts of a shard. Their refreshes are due from a time on.
 func (f *filler) fillShard(ctx context.Context, g *backup.Offline, due time.Time) error {
+	moments := f.moments(g.ID())
 	for numbers := range slices.Chunk(f.numbers[g.ID()], entriesAtOnce) {
 		entries := make([][]byte, len(numbers))
 		for i, number := range numbers {
-			period := f.like.Schedule.NextRefreshAt.Sub(f.like.Credential.LastRefreshAt)
+			period := f.period()
 			if f.Rests(number) {
 				period = restPeriod
 			}
-			a, err := f.account(ctx, number, schedule.AlignRefresh(due.Add(random.N(period)), int(g.ID())))
+			a, err := f.account(ctx, number, moments.Before(due.Add(random.N(period))))
 			if err != nil {
 				return err
 			}
@@ -239,6 +240,22 @@ func (f *filler) fillShard(ctx context.Context, g *backup.Offline, due time.Time
 		f.Written.Add(int64(len(numbers)))
 	}
 	return nil
+}
+
+// period returns the time between two refreshes of an account that is in use.
+func (f *filler) period() time.Duration {
+	return f.like.Schedule.NextRefreshAt.Sub(f.like.Credential.LastRefreshAt)
+}
+
+// moments returns the times that the leader of a shard would have chosen at the rate of its refreshes.
+func (f *filler) moments(shard uint16) schedule.Moments {
+	inUse := 1
+	for _, number := range f.numbers[shard] {
+		if !f.Rests(number) {
+			inUse++
+		}
+	}
+	return schedule.Moments{Shard: int(shard), Step: schedule.StepFor(f.period() / time.Duration(inUse))}
 }
 
 // account returns the record of an account with a grant of its own.

@@ -67,7 +67,7 @@ func (x *benchCluster) schedule(b *testing.B, n int, duration time.Duration) (be
 		a := like
 		a.ID = fmt.Sprintf("b%06d", i)
 		shard := uint16(core.shardOf(a.Ref))
-		a.Schedule.NextRefreshAt = schedule.AlignRefresh(begin.Add(rand.N(duration)), int(shard)).UTC()
+		a.Schedule.NextRefreshAt = schedule.Moments{Shard: int(shard)}.Before(begin.Add(rand.N(duration))).UTC()
 		a.Credential.ExpiresAt = a.Schedule.NextRefreshAt.Add(2 * time.Minute)
 		if err := x.store(b, shard, a); err != nil {
 			b.Error(err)
