@@ -26,7 +26,7 @@ func (s *System) InspectRefresh(ctx context.Context, ref model.Ref) (model.Accou
 		return model.AccountView{}, nil, &model.Unavailable{Err: model.ErrOverloaded, Reason: "another check of this account is running", RetryAfter: time.Second}
 	}
 	defer s.inspections.Delete(ref)
-	a, err := s.askForRefresh(ctx, ref, (*account).inspectRefresh).record()
+	a, err := s.askForRefresh(ctx, ref, refuseCaller, (*account).inspectRefresh).record()
 	select {
 	case report := <-reports:
 		return a, report, err

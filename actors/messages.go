@@ -162,7 +162,7 @@ func (s *System) send(req request, wait func(<-chan result) result) result {
 	}
 	if s.counters.Waiting.Add(1) > int64(s.policy.MaxWaiting) {
 		s.counters.Waiting.Add(-1)
-		return result{err: model.CauseOverloaded.Refusal(model.ScopeNode, time.Second, "")}
+		return result{err: errTooManyWaiting}
 	}
 	defer s.counters.Waiting.Add(-1)
 	r := make(chan result, 1)

@@ -47,7 +47,7 @@ func (s *System) awaitNarrow(ctx context.Context, ref model.Ref, r model.NarrowR
 	waiting, cancel := context.WithTimeout(ctx, refreshWaitTimeout)
 	defer cancel()
 	for {
-		got := s.askForRefresh(ctx, ref, func(a *account, w waiter) { a.askNarrow(w, r) })
+		got := s.askForRefresh(ctx, ref, refuseCaller, func(a *account, w waiter) { a.askNarrow(w, r) })
 		if full, ok := errors.AsType[*narrow.NoRoom](got.err); !ok || !full.Wait(waiting) {
 			return got
 		}

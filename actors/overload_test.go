@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/actors/admission"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -82,6 +83,74 @@ func TestOverloadedNodeServesWhatItCanAndRefusesTheRest(t *testing.T) {
 		refresh(refs[0])
 		if refused.Load() > 0 {
 			t.Error("a caller is refused after the overload has ended")
+		}
+		r.kept()
+	})
+}
+
+// askAtRate has a caller ask for each account's token at an interval, with a min_ttl that needs a refresh. It
+// returns how long each of them waited, and their errors.
+func (r *rig) askAtRate(refs []model.Ref, interval time.Duration) ([]time.Duration, []error) {
+	waited, errs := make([]time.Duration, len(refs)), make([]error, len(refs))
+	var callers sync.WaitGroup
+	for i, ref := range refs {
+		callers.Go(func() {
+			begun := time.Now()
+			_, errs[i] = r.system.Token(r.t.Context(), ref, 2*time.Hour)
+			waited[i] = time.Since(begun)
+		})
+		time.Sleep(interval)
+	}
+	callers.Wait()
+	return waited, errs
+}
+
+func TestCallersWithoutATokenQueueOnAnOverloadedNode(t *testing.T) {
+	bubble(t, func(t *testing.T, r *rig) {
+		const commit = 5 * time.Millisecond // so a node can store 100 refreshes a second
+		refs := r.accounts("demo", 600, time.Hour)
+		valid, _ := r.account("valid")
+		r.slowDisk(commit)
+		var forValid time.Duration
+		time.AfterFunc(2*time.Second, func() {
+			begun := time.Now()
+			_, err := r.system.Token(t.Context(), valid, 0)
+			if forValid = time.Since(begun); err != nil || forValid > 0 {
+				t.Errorf("a valid token took %v: %v", forValid, err)
+			}
+		})
+		waited, errs := r.askAtRate(refs, commit*2/3)
+		if err := errors.Join(errs...); err != nil {
+			t.Error(err)
+		}
+		for i, took := range waited { // Each caller waits for the refreshes of those before it, and for few others.
+			if most := time.Duration(i)*(2*commit-commit*2/3) + time.Second; took > most {
+				t.Errorf("caller %d waited for %v, more than %v", i, took, most)
+			}
+		}
+		r.kept()
+	})
+}
+
+func TestQueuedCallersAreRefusedInTheEnd(t *testing.T) {
+	bubble(t, func(t *testing.T, r *rig) {
+		const commit = 20 * time.Millisecond // so a node can store 25 refreshes a second
+		refs := r.accounts("demo", 600, time.Hour)
+		r.slowDisk(commit)
+		waited, errs := r.askAtRate(refs, commit/2)
+		refused := 0
+		for i, err := range errs {
+			if errors.Is(err, model.ErrOverloaded) && waited[i] == admission.MaxQueueWait {
+				refused++
+			} else if err != nil {
+				t.Errorf("after %v: %v", waited[i], err)
+			}
+		}
+		if counted := r.system.Counters().Overloaded.Load(); refused < 100 || counted != int64(refused) {
+			t.Errorf("%d callers were refused, and %d counted", refused, counted)
+		}
+		if waited, errs := r.askAtRate(refs[len(refs)-1:], 0); errs[0] != nil || waited[0] > 10*commit {
+			t.Errorf("after the overload, a caller waited for %v: %v", waited[0], errs[0])
 		}
 		r.kept()
 	})

@@ -22,7 +22,7 @@ func (s *System) Refresh(ctx context.Context, ref model.Ref, stale *uint64) (mod
 			return model.AccountView{Account: a}, nil
 		}
 	}
-	r := s.askForRefresh(ctx, ref, func(a *account, w waiter) { a.refreshNow(w, stale) })
+	r := s.askForRefresh(ctx, ref, refuseCaller, func(a *account, w waiter) { a.refreshNow(w, stale) })
 	s.countRefused(ref, r.err)
 	return r.record()
 }

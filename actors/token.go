@@ -5,13 +5,10 @@ import (
 	"errors"
 	"time"
 
-	"go.opentelemetry.io/otel/trace"
-
 	"github.com/grantd/grantd/actors/imports"
 	"github.com/grantd/grantd/actors/protocol"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/monitoring/tracing"
 )
 
 // Callers get tokens here. If there is none that lives long enough, they wait for a refresh, in
@@ -40,7 +37,7 @@ func (s *System) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 	if rec != nil && rec.State == model.StateActive && rec.CanServe(minTTL, now) {
 		return s.openToken(ctx, rec)
 	}
-	r := s.askForRefresh(ctx, ref, func(a *account, w waiter) {
+	r := s.askForRefresh(ctx, ref, queueCaller, func(a *account, w waiter) {
 		w.minTTL = minTTL
 		if !a.answer(w) {
 			a.wait(w)
@@ -78,7 +75,7 @@ func (sh *shard) recordUse(ref model.Ref) {
 func (s *System) awaitReplacement(ctx context.Context, ref model.Ref, generation uint64) {
 	ctx, cancel := integration.WithReplacementWait(ctx)
 	defer cancel()
-	s.askForRefresh(ctx, ref, func(a *account, w waiter) {
+	s.askForRefresh(ctx, ref, refuseCaller, func(a *account, w waiter) {
 		if a.rec.Credential.Generation == generation || !a.answer(w) {
 			a.wait(w)
 		}
@@ -105,33 +102,6 @@ func (sh *shard) peek(ref model.Ref, now time.Time) *model.Account {
 		sh.signal(ref, func(*account) {}, nil) // The actor publishes a snapshot, and takes care of an interrupted refresh.
 	}
 	return &rec
-}
-
-// askForRefresh is [System.await] for a caller that may need a refresh. An overloaded node refuses
-// it here, before it costs anything, unless the account is at work already.
-func (s *System) askForRefresh(ctx context.Context, ref model.Ref, apply func(*account, waiter)) result {
-	ctx, span := tracing.Start(ctx, "wait for refresh")
-	defer span.End()
-	return s.retryBriefFailures(ctx, func(ctx context.Context) result { return s.admitAndAwait(ctx, ref, apply) })
-}
-
-// admitAndAwait is one try of [System.askForRefresh].
-func (s *System) admitAndAwait(ctx context.Context, ref model.Ref, apply func(*account, waiter)) result {
-	first, arrived := s.load.Join(ref), func() {}
-	defer s.load.Leave(ref)
-	if first {
-		if why := s.load.Admit(s.policy.MaxDelay, func() bool { return s.snapshots.busy(ref) }); why != nil {
-			s.counters.Overloaded.Add(1)
-			return result{err: why}
-		}
-		arrived = s.load.TrackMessage(false)
-		defer arrived()
-	}
-	span := trace.SpanFromContext(ctx)
-	return s.await(ctx, request{ref: ref, apply: func(a *account, r reply) {
-		arrived()
-		apply(a, waiter{reply: r, span: span})
-	}})
 }
 
 // withTokenValidUntil adds to the error until when the present token is valid. Callers that need less

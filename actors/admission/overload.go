@@ -32,6 +32,8 @@ const (
 	// slow disk or network gets one for each writeSpacing of its latency, so that it does not limit their rate.
 	minScheduledWrites, scheduledWritesPerProcessor = 32, 10
 	writeSpacing                                    = 500 * time.Microsecond
+	// While callers queue, the schedule keeps a part of its writes, so that it does not stop for a long job.
+	queuedCallersDivisor = 4
 	// FullPause is how long scheduled refreshes wait when the node has no room for them.
 	FullPause = 10 * time.Millisecond
 	// LoadWindow is for how long the shortest wait is looked for.
@@ -53,6 +55,8 @@ type Load struct {
 	// scheduled is how many of those belong to refreshes for which no caller waits.
 	scheduled atomic.Int64
 	outcomes  atomic.Int64 // of scheduled refreshes, being committed
+
+	callers callerQueue
 
 	mu                           sync.Mutex
 	schedLatency, mailbox, claim windowedMin
@@ -174,7 +178,11 @@ func (l *Load) Refuses(delay time.Duration, now time.Time) *model.Unavailable {
 
 // Room returns how many more scheduled refreshes may begin now.
 func (l *Load) Room() int {
-	return int(max(0, min(enoughRefreshes-l.waiting.Load(), l.maxScheduledWrites()-l.scheduled.Load()-l.outcomes.Load())))
+	writes := l.maxScheduledWrites()
+	if l.HasQueue() {
+		writes /= queuedCallersDivisor
+	}
+	return int(max(0, min(enoughRefreshes-l.waiting.Load(), writes-l.scheduled.Load()-l.outcomes.Load())))
 }
 
 // spareRoom is Room for a queue that has both callers and scheduled refreshes. It ends before the node counts as

@@ -1,0 +1,79 @@
+package actors
+
+import (
+	"context"
+	"time"
+
+	"go.opentelemetry.io/otel/trace"
+
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/monitoring/tracing"
+)
+
+// A caller that may need a refresh passes here before it reaches the account's actor, so that an overloaded
+// node spends nothing on it.
+
+// onOverload says what happens to a caller for whose refresh the node has no room.
+type onOverload uint8
+
+const (
+	refuseCaller onOverload = iota
+	queueCaller             // for callers that have no token to work with
+)
+
+// askForRefresh is [System.await] for a caller that may need a refresh.
+func (s *System) askForRefresh(ctx context.Context, ref model.Ref, overloaded onOverload, apply func(*account, waiter)) result {
+	ctx, span := tracing.Start(ctx, "wait for refresh")
+	defer span.End()
+	return s.retryBriefFailures(ctx, func(ctx context.Context) result { return s.admitAndAwait(ctx, ref, overloaded, apply) })
+}
+
+// admitAndAwait is one try of [System.askForRefresh].
+func (s *System) admitAndAwait(ctx context.Context, ref model.Ref, overloaded onOverload, apply func(*account, waiter)) result {
+	first := s.load.Join(ref)
+	defer s.load.Leave(ref)
+	begun, why := s.admit(ctx, ref, first, overloaded)
+	if why != nil {
+		s.counters.Overloaded.Add(1)
+		return result{err: why}
+	}
+	defer begun()
+	arrived := func() {}
+	if first {
+		arrived = s.load.TrackMessage(false)
+		defer arrived()
+	}
+	span := trace.SpanFromContext(ctx)
+	return s.await(ctx, request{ref: ref, apply: func(a *account, r reply) {
+		arrived()
+		apply(a, waiter{reply: r, span: span})
+		begun()
+	}})
+}
+
+// admit returns when the caller may go on to the actor, with the results of [admission.Load.Queue]. first says that
+// no other caller waits for the account. A caller that joins work under way adds no load, so it is always admitted.
+func (s *System) admit(ctx context.Context, ref model.Ref, first bool, overloaded onOverload) (begun func(), why *model.Unavailable) {
+	underWay := func() bool { return s.snapshots.busy(ref) }
+	if overloaded == queueCaller && s.load.HasQueue() && !underWay() {
+		return s.queueForRoom(ctx)
+	}
+	if first {
+		why = s.load.Admit(s.policy.MaxDelay, underWay)
+	}
+	if why != nil && overloaded == queueCaller {
+		return s.queueForRoom(ctx)
+	}
+	return func() {}, why
+}
+
+// queueForRoom counts the caller among those that wait, while it is in the node's queue.
+func (s *System) queueForRoom(ctx context.Context) (begun func(), why *model.Unavailable) {
+	defer s.counters.Waiting.Add(-1)
+	if s.counters.Waiting.Add(1) > int64(s.policy.MaxWaiting) {
+		return nil, errTooManyWaiting
+	}
+	return s.load.Queue(ctx)
+}
+
+var errTooManyWaiting = model.CauseOverloaded.Refusal(model.ScopeNode, time.Second, "")
