@@ -98,6 +98,8 @@ type request[T any] struct {
 // ask sends a request to the owner, and again where that is right, until it has an
 // answer or ctx ends. The error is an *unreached if the owner did not answer.
 func ask[T any](ctx context.Context, r *Router, q *request[T]) (v T, err error) {
+	r.asking.Add(1)
+	defer r.asking.Add(-1)
 	s := search{r: r, shard: q.shard}
 	failures, detours, tries, begun := 0, 0, 0, time.Now()
 	for {
@@ -136,7 +138,8 @@ func ask[T any](ctx context.Context, r *Router, q *request[T]) (v T, err error) 
 		}
 		wait := retry.Backoff(tries, backoffMin, backoffMax, rand.Float64())
 		if at.node == "" {
-			wait = ownerLook/2 + rand.N(ownerLook/2)
+			wait = r.lookPause(ownerLook)
+			wait -= rand.N(wait / 2)
 		}
 		switch {
 		case better && detours < maxDetours:

@@ -66,6 +66,9 @@ type Router struct {
 	cfg      Config
 	counters Counters
 	learned  []atomic.Pointer[target] // by shard: the leader that other nodes named
+
+	refreshWaits refreshWaits
+	asking       atomic.Int64 // requests that wait for a leader, or for its answer
 }
 
 // Counters count since the start of the process. They may be read at any time.
@@ -142,7 +145,8 @@ var errOlderOwner = &model.Unavailable{
 // not answer within Config.Reach, Token asks the replicas, this node's own first. A
 // replica's token must live for at least minTTL, and is marked. If no replica has one,
 // Token waits for the owner. A node that has just returned looks for the owner for all of
-// Config.Reach before it asks a replica.
+// Config.Reach before it asks a replica. If this node's own copy of the token has expired, the
+// owner may take any time.
 func (r *Router) Token(ctx context.Context, ref model.Ref, minTTL time.Duration) (model.Token, error) {
 	if r.cfg.IsClosing(ref.Tenant) {
 		return model.Token{}, model.ErrClosing
@@ -163,17 +167,15 @@ func (r *Router) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 	r.counters.TokensForwarded.Add(1)
 	ctx, cancel := r.bounded(ctx)
 	defer cancel()
+	askLeader, tokenAt := reach[model.Token], r.tokenAt
+	if !r.cfg.JustReturned() && r.mayHoldLease(shard) && r.cfg.Leased.SeemsExpired(shard, ref, minTTL) {
+		askLeader, tokenAt = ask[model.Token], r.tokenAfterRefresh // A late answer is no reason to ask the replicas.
+	}
 	q := &request[model.Token]{
 		shard: shard, idempotent: true, impatient: !r.cfg.JustReturned(),
-		do: func(ctx context.Context, node string) (model.Token, error) {
-			t, err := r.at(node).Token(ctx, ref, minTTL)
-			if errors.Is(err, model.ErrSealed) && r.cfg.IsOlder(node) {
-				err = errOlderOwner
-			}
-			return t, err
-		},
+		do: func(ctx context.Context, node string) (model.Token, error) { return tokenAt(ctx, node, ref, minTTL) },
 	}
-	t, err := reach(ctx, r, q)
+	t, err := askLeader(ctx, r, q)
 	if !isUnreached(err) || ctx.Err() != nil {
 		return t, r.forCallers(err)
 	}
@@ -184,6 +186,15 @@ func (r *Router) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 	q.impatient = false
 	t, err = ask(ctx, r, q)
 	return t, r.forCallers(err)
+}
+
+// tokenAt asks one node for a token.
+func (r *Router) tokenAt(ctx context.Context, node string, ref model.Ref, minTTL time.Duration) (model.Token, error) {
+	t, err := r.at(node).Token(ctx, ref, minTTL)
+	if errors.Is(err, model.ErrSealed) && r.cfg.IsOlder(node) {
+		err = errOlderOwner
+	}
+	return t, err
 }
 
 // reach asks the owner and gives up after Config.Reach.

@@ -100,7 +100,17 @@ const (
 	// movedLook is the pause between two checks whether another node has taken over,
 	// while an owner is asked.
 	movedLook = 50 * time.Millisecond
+	// maxLooksPerSecond bounds these checks for all requests together, down to one in every maxLookPause.
+	maxLooksPerSecond = 5000
+	maxLookPause      = 500 * time.Millisecond
 )
+
+// lookPause returns the pause until a request checks again which node leads. It is longer than usual if many
+// requests wait. Otherwise their checks alone could take the processor time that an election needs.
+func (r *Router) lookPause(usual time.Duration) time.Duration {
+	shared := time.Duration(r.asking.Load()) * time.Second / maxLooksPerSecond
+	return max(usual, min(shared, maxLookPause))
+}
 
 // errMoved is the cause of a context that ended because another node leads now.
 var errMoved = errors.New("another node owns the shard now")
@@ -117,10 +127,10 @@ func (s *search) whileOwner(ctx context.Context, at target) (context.Context, co
 		case node != "" && node != at.node && term > at.term:
 			cancel(errMoved)
 		default:
-			time.AfterFunc(movedLook, look)
+			time.AfterFunc(s.r.lookPause(movedLook), look)
 		}
 	}
-	t := time.AfterFunc(movedLook, look)
+	t := time.AfterFunc(s.r.lookPause(movedLook), look)
 	return ctx, func() {
 		t.Stop()
 		cancel(nil)

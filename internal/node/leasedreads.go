@@ -26,6 +26,12 @@ func (l leasedReads) Token(ctx context.Context, shard int, ref model.Ref, minTTL
 	return l.core.Actors.TokenFrom(ctx, rec, minTTL)
 }
 
+// SeemsExpired implements route.Leased.
+func (l leasedReads) SeemsExpired(shard int, ref model.Ref, minTTL time.Duration) bool {
+	rec, err := l.core.host.Store(uint16(shard)).LoadShared(ref)
+	return err == nil && rec.State == model.StateActive && !rec.CanServe(minTTL, time.Now())
+}
+
 // Account implements route.Leased.
 func (l leasedReads) Account(shard int, ref model.Ref) (model.AccountView, bool) {
 	rec, ok := l.record(shard, ref)

@@ -1,0 +1,108 @@
+package route_test
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/grantd/grantd/cluster/route"
+	"github.com/grantd/grantd/internal/model"
+)
+
+// withoutLease is a replica that has no read lease, and in which the token of crm has expired.
+type withoutLease struct{ route.Leased }
+
+func (withoutLease) Token(context.Context, int, model.Ref, time.Duration) (model.Token, bool) {
+	return model.Token{}, false
+}
+
+func (withoutLease) SeemsExpired(_ int, ref model.Ref, _ time.Duration) bool { return ref == crm }
+
+// followerOf returns a router of n1 whose replica is withoutLease.
+func followerOf(r *rig, leader func(int) (string, uint64)) *route.Router {
+	return route.New(route.Config{
+		Self: "n1", Shards: 4, ShardOf: func(model.Ref) int { return 1 }, Local: r.n1, Peers: r.peers, Leader: leader,
+		Leased:       withoutLease{},
+		Replicas:     func(int) []string { return []string{"n2", "n3"} },
+		LocalReplica: func(int) bool { return true },
+	})
+}
+
+func ledByN2(int) (string, uint64) { return "n2", 5 }
+
+func TestWaitsForRefreshesLeaveRoomForValidTokens(t *testing.T) {
+	inRig(t, func(t *testing.T, r *rig) {
+		const callers, connectionTakes = 2000, 768
+		router, refreshed := followerOf(r, ledByN2), make(chan struct{})
+		r.n2.become(func(context.Context, string) error {
+			<-refreshed
+			return nil
+		})
+		var all sync.WaitGroup
+		ask := func(ref model.Ref) {
+			if _, err := router.Token(t.Context(), ref, 0); err != nil {
+				t.Error(err)
+			}
+		}
+		for range callers {
+			all.Go(func() { ask(crm) })
+		}
+		time.Sleep(3 * time.Second)
+		sent := r.n2.count("token")
+		all.Go(func() { ask(model.Ref{Tenant: "acme", ID: "valid"}) })
+		synctest.Wait()
+		if now := r.n2.count("token"); sent >= connectionTakes || now != sent+1 {
+			t.Errorf("%d requests wait at the leader, and %d after one for a valid token", sent, now)
+		}
+		close(refreshed)
+		all.Wait()
+		if asked, replicas := r.n2.count("token"), r.n3.count("replica token"); asked != callers+1 || replicas != 0 {
+			t.Errorf("the leader was asked %d times, and a replica %d times", asked, replicas)
+		}
+	})
+}
+
+func TestAReplicaThatIsBehindStillAsksTheOthers(t *testing.T) {
+	inRig(t, func(t *testing.T, r *rig) {
+		r.down("n2", true)
+		r.n3.copy = true
+		begun := time.Now()
+		token, err := followerOf(r, ledByN2).Token(t.Context(), crm, 0)
+		if err != nil || !token.Replica || time.Since(begun) > 0 {
+			t.Errorf("after %v: %+v, %v", time.Since(begun), token, err)
+		}
+	})
+}
+
+func TestManyRequestsLookForALeaderLessOften(t *testing.T) {
+	for callers, noticedWithin := range map[int]time.Duration{10: 20 * time.Millisecond, 5000: 500 * time.Millisecond} {
+		inRig(t, func(t *testing.T, r *rig) {
+			const election = 2 * time.Second
+			var looks atomic.Int64
+			elected := time.Now().Add(election)
+			router := followerOf(r, func(int) (string, uint64) {
+				looks.Add(1)
+				if time.Now().Before(elected) {
+					return "", 0
+				}
+				return "n2", 5
+			})
+			r.n2.become(owns)
+			var all sync.WaitGroup
+			for range callers {
+				all.Go(func() {
+					if _, err := router.Refresh(t.Context(), crm, nil); err != nil {
+						t.Error(err)
+					}
+				})
+			}
+			all.Wait()
+			if late := time.Since(elected); late > noticedWithin || looks.Load() > 50_000 {
+				t.Errorf("%d callers looked %d times, and the last noticed the leader after %v", callers, looks.Load(), late)
+			}
+		})
+	}
+}
