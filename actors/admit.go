@@ -32,7 +32,14 @@ func (s *System) askForRefresh(ctx context.Context, ref model.Ref, overloaded on
 func (s *System) admitAndAwait(ctx context.Context, ref model.Ref, overloaded onOverload, apply func(*account, waiter)) result {
 	first := s.load.Join(ref)
 	defer s.load.Leave(ref)
-	begun, why := s.admit(ctx, ref, first, overloaded)
+	begun := func() {}
+	queues, why := s.admit(ref, first, overloaded)
+	if queues {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, refreshWaitTimeout) // for the queue and the refresh together
+		defer cancel()
+		begun, why = s.queueForRoom(ctx)
+	}
 	if why != nil {
 		s.counters.Overloaded.Add(1)
 		return result{err: why}
@@ -51,20 +58,21 @@ func (s *System) admitAndAwait(ctx context.Context, ref model.Ref, overloaded on
 	}})
 }
 
-// admit returns when the caller may go on to the actor, with the results of [admission.Load.Queue]. first says that
-// no other caller waits for the account. A caller that joins work under way adds no load, so it is always admitted.
-func (s *System) admit(ctx context.Context, ref model.Ref, first bool, overloaded onOverload) (begun func(), why *model.Unavailable) {
+// admit decides whether a caller must queue, or is refused. first says that no other caller waits for the account.
+// A caller that joins work under way adds no load, so it is always admitted.
+func (s *System) admit(ref model.Ref, first bool, overloaded onOverload) (queues bool, refusal *model.Unavailable) {
 	underWay := func() bool { return s.snapshots.busy(ref) }
-	if overloaded == queueCaller && s.load.HasQueue() && !underWay() {
-		return s.queueForRoom(ctx)
+	if overloaded == queueCaller && s.load.HasQueue() {
+		return !underWay(), nil
 	}
-	if first {
-		why = s.load.Admit(s.policy.MaxDelay, underWay)
+	if !first {
+		return false, nil
 	}
-	if why != nil && overloaded == queueCaller {
-		return s.queueForRoom(ctx)
+	refusal = s.load.Admit(s.policy.MaxDelay, underWay)
+	if refusal != nil && overloaded == queueCaller {
+		return true, nil
 	}
-	return func() {}, why
+	return false, refusal
 }
 
 // queueForRoom counts the caller among those that wait, while it is in the node's queue.

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/actors/admission"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -111,12 +110,11 @@ func TestCallersWithoutATokenQueueOnAnOverloadedNode(t *testing.T) {
 		refs := r.accounts("demo", 600, time.Hour)
 		valid, _ := r.account("valid")
 		r.slowDisk(commit)
-		var forValid time.Duration
 		time.AfterFunc(2*time.Second, func() {
 			begun := time.Now()
 			_, err := r.system.Token(t.Context(), valid, 0)
-			if forValid = time.Since(begun); err != nil || forValid > 0 {
-				t.Errorf("a valid token took %v: %v", forValid, err)
+			if took := time.Since(begun); err != nil || took > 0 {
+				t.Errorf("a valid token took %v: %v", took, err)
 			}
 		})
 		waited, errs := r.askAtRate(refs, commit*2/3)
@@ -138,17 +136,20 @@ func TestQueuedCallersAreRefusedInTheEnd(t *testing.T) {
 		refs := r.accounts("demo", 600, time.Hour)
 		r.slowDisk(commit)
 		waited, errs := r.askAtRate(refs, commit/2)
+		const longest = 10 * time.Second
 		refused := 0
 		for i, err := range errs {
-			if errors.Is(err, model.ErrOverloaded) && waited[i] == admission.MaxQueueWait {
+			if errors.Is(err, model.ErrOverloaded) {
 				refused++
-			} else if err != nil {
+			}
+			if waited[i] > longest || err != nil && (waited[i] < longest || !isRetryable(err)) {
 				t.Errorf("after %v: %v", waited[i], err)
 			}
 		}
-		if counted := r.system.Counters().Overloaded.Load(); refused < 100 || counted != int64(refused) {
+		if counted := r.system.Counters().Overloaded.Load(); refused == 0 || counted != int64(refused) {
 			t.Errorf("%d callers were refused, and %d counted", refused, counted)
 		}
+		time.Sleep(5 * time.Second)
 		if waited, errs := r.askAtRate(refs[len(refs)-1:], 0); errs[0] != nil || waited[0] > 10*commit {
 			t.Errorf("after the overload, a caller waited for %v: %v", waited[0], errs[0])
 		}

@@ -13,12 +13,8 @@ import (
 // the processors that their refreshes need, and the unlucky ones never get a turn. So on an overloaded node these
 // callers wait in the order of their arrival. A waiting caller takes no processor time.
 
-const (
-	// MaxQueueWait is how long a caller waits in that queue before it is refused.
-	MaxQueueWait = 10 * time.Second
-	// queuePoll is how often the first caller of the queue looks for room.
-	queuePoll = 2 * time.Millisecond
-)
+// queuePoll is how often the first caller of the queue looks for room.
+const queuePoll = 2 * time.Millisecond
 
 // callerQueue has the callers that wait for room on the node. The zero value is empty.
 type callerQueue struct {
@@ -34,14 +30,12 @@ type callerQueue struct {
 func (l *Load) HasQueue() bool { return l.callers.length.Load() > 0 }
 
 // Queue waits until the node has room for a caller's refresh. Call begun when the refresh has its claim, or needs
-// none now; later calls do nothing. The caller is refused if ctx is done or [MaxQueueWait] has passed before its turn.
+// none now; later calls do nothing. The caller is refused if ctx is done before its turn.
 func (l *Load) Queue(ctx context.Context) (begun func(), refusal *model.Unavailable) {
 	q := &l.callers
 	q.init.Do(func() { q.first = make(chan struct{}, 1) })
 	q.length.Add(1)
 	defer q.length.Add(-1)
-	ctx, cancel := context.WithTimeout(ctx, MaxQueueWait)
-	defer cancel()
 	select {
 	case q.first <- struct{}{}:
 		defer func() { <-q.first }()
