@@ -35,10 +35,14 @@ const (
 
 // Find returns the entries that a person may mean with a text, the most likely one first. It ignores case, spaces and
 // punctuation. If nothing matches, it tries the most similar id or product, in case the text is misspelt.
+// Failing that, it returns the entries that a part of the text names, such as HubSpot for "HubSpot contacts".
 func Find(all []wire.Provider, text string) []Match {
-	found := matches(all, text)
+	found := matches(all, text, query.rank)
 	if len(found) == 0 {
-		found = matches(all, nearest.Name(lettersOf(text), knownNames(all)))
+		found = matches(all, nearest.Name(lettersOf(text), knownNames(all)), query.rank)
+	}
+	if len(found) == 0 {
+		found = matches(all, text, query.rankMention)
 	}
 	slices.SortFunc(found, func(a, b Match) int {
 		return cmp.Or(
@@ -51,14 +55,14 @@ func Find(all []wire.Provider, text string) []Match {
 	return found
 }
 
-func matches(all []wire.Provider, text string) []Match {
+func matches(all []wire.Provider, text string, rankOf func(query, *wire.Provider) (rank, string)) []Match {
 	q := query{words: wordsOf(text), letters: lettersOf(text), host: hostOf(text)}
 	if q.letters == "" {
 		return nil
 	}
 	var found []Match
 	for i := range all {
-		if rank, product := q.rank(&all[i]); rank != noMatch {
+		if rank, product := rankOf(q, &all[i]); rank != noMatch {
 			found = append(found, Match{Provider: all[i], Product: product, rank: rank})
 		}
 	}
@@ -100,6 +104,28 @@ func (q query) rank(p *wire.Provider) (rank, string) {
 		return byAddress, ""
 	}
 	return noMatch, ""
+}
+
+// rankMention is like rank, but ignores the words of the query that the entry does not have. The words of an address
+// do not count, because its path can name anything.
+func (q query) rankMention(p *wire.Provider) (rank, string) {
+	if q.host != "" {
+		return noMatch, ""
+	}
+	if q.mentions(p.ID) || q.mentions(p.Name) {
+		return byName, ""
+	}
+	if at := slices.IndexFunc(p.Products, q.mentions); at >= 0 {
+		return byProduct, p.Products[at]
+	}
+	return noMatch, ""
+}
+
+// mentions reports whether the query has each word of a name.
+func (q query) mentions(name string) bool {
+	words := wordsOf(name)
+	isMissing := func(word string) bool { return !slices.Contains(q.words, word) }
+	return len(words) > 0 && !slices.ContainsFunc(words, isMissing)
 }
 
 func (q query) equals(name string) bool { return lettersOf(name) == q.letters }

@@ -49,6 +49,9 @@ func TestTheLikeliestProviderComesFirst(t *testing.T) {
 		{"www.hubspot.com", "hubspot", ""},
 		{"https://app.hubspot.com/login", "hubspot", ""},
 		{"salesfroce", "salesforce", ""},
+		{"HubSpot contacts", "hubspot", ""},
+		{"read the Gmail inbox", "google", "Gmail"},
+		{"Jira issues", "atlassian", "Jira"},
 		{"outlok", "microsoft", "Outlook"},
 	} {
 		found := Find(all, tc.text)
@@ -62,7 +65,7 @@ func TestTheLikeliestProviderComesFirst(t *testing.T) {
 
 func TestTextsThatNameNoProviderFindNothing(t *testing.T) {
 	all := builtIn(t)
-	for _, text := range []string{"", " ", "?!", ".", "no such service", "https://unknown.example", "gmail teams", strings.Repeat("zz ", 5000)} {
+	for _, text := range []string{"", " ", "?!", ".", "no such service", "https://unknown.example", "https://unknown.example/slack", strings.Repeat("zz ", 5000)} {
 		if found := Find(all, text); len(found) > 0 {
 			t.Errorf("%.40q finds %s", text, found[0].ID)
 		}
@@ -78,5 +81,12 @@ func TestEveryProductFindsItsEntry(t *testing.T) {
 				t.Errorf("%q does not find %s", product, p.ID)
 			}
 		}
+	}
+}
+
+func TestSingleWordsCountOnlyIfNoEntryMatchesAll(t *testing.T) {
+	found := Find(builtIn(t), "jira data center")
+	if slices.ContainsFunc(found, func(m Match) bool { return m.ID == "atlassian" }) {
+		t.Errorf("the word jira has added atlassian to %d matches", len(found)-1)
 	}
 }
