@@ -69,7 +69,7 @@ func TestTwoOperatorsAtOnceLoseNothing(t *testing.T) {
 func TestPutWarnsOfAGrantThatMayNotLast(t *testing.T) {
 	d := startDev(t, t.TempDir())
 	addr, _ := d.addresses()
-	got := d.try("integrations", "put", "books", "--provider", "xero", "--client-id", "c1", "--addr", addr)
+	got := d.try("integrations", "put", "books", "--provider", "xero", "--client-id", "c1", "--set", "token_auth_method=none", "--addr", addr)
 	if got.Code != command.ExitDone || !strings.Contains(got.Stderr, "does not ask for offline_access") {
 		t.Errorf("without scopes: %+v", got)
 	}

@@ -19,6 +19,9 @@ func (in *Integration) Warnings() []string {
 	if !hasConsent {
 		return all
 	}
+	if in.lacksClientSecret() {
+		all = append(all, "The integration has no client secret. Unless you have registered a public client, the provider refuses to issue tokens after the customer has consented.")
+	}
 	scopes := in.ConsentScopes()
 	guideHasScopes := e.SetupGuide != nil && len(e.SetupGuide.Jobs) > 0
 	linksAreRefused := e.UnmetRequirement(false) != nil // missingSettings has said so
@@ -54,6 +57,21 @@ func (in *Integration) missingSettings() []string {
 		return []string{"Links need " + r.Setting + ", which the integration does not set. " + r.Text}
 	}
 	return nil
+}
+
+// lacksClientSecret reports whether the entry expects a client secret, and the integration has nothing to
+// authenticate with.
+func (in *Integration) lacksClientSecret() bool {
+	if in.HasSecret || in.HasKey {
+		return false
+	}
+	switch in.Entry.TokenAuthMethod {
+	case catalog.ClientSecretBasic, catalog.ClientSecretPost, catalog.ClientSecretJWT:
+		return true
+	case "":
+		return in.Entry.SetupGuide != nil // The guides register clients that have a secret.
+	}
+	return false
 }
 
 func (in *Integration) misspeltScopes() (warnings []string) {

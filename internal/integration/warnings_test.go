@@ -13,7 +13,7 @@ import (
 )
 
 func warningsOf(entry catalog.Provider, scopes []string) string {
-	in := integration.Integration{Entry: entry}
+	in := integration.Integration{Entry: entry, HasSecret: true}
 	in.Scopes = scopes
 	return strings.Join(in.Warnings(), "\n")
 }
@@ -108,6 +108,52 @@ func TestMistakesInTheSetUpAreWarnedOf(t *testing.T) {
 		got := warningsOf(entry, c.scopes)
 		if !strings.Contains(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("%s with the scopes %q warns %q, want %q", c.provider, c.scopes, got, c.want)
+		}
+	}
+}
+
+func TestAMissingClientSecretGetsAWarning(t *testing.T) {
+	entries, err := catalog.Load()
+	if err != nil {
+		t.Fatal(err)
+	}
+	google, _ := entries.Get("google")
+	microsoft, _ := entries.Get("microsoft")
+	stripeKey, _ := entries.Get("stripe-key")
+	public := google
+	public.TokenAuthMethod = catalog.NoSecret
+	for name, c := range map[string]struct {
+		in   integration.Integration
+		want bool
+	}{
+		"the entry names a method with a secret": {integration.Integration{Entry: google}, true},
+		"the guide creates a secret":             {integration.Integration{Entry: microsoft}, true},
+		"with a secret":                          {integration.Integration{Entry: google, HasSecret: true}, false},
+		"with a private key":                     {integration.Integration{Entry: google, HasKey: true}, false},
+		"a public client":                        {integration.Integration{Entry: public}, false},
+		"without OAuth":                          {integration.Integration{Entry: stripeKey}, false},
+		"an unknown server":                      {integration.Integration{Entry: catalog.Provider{Issuer: "https://login.example"}}, false},
+	} {
+		got := strings.Join(c.in.Warnings(), "\n")
+		if strings.Contains(got, "no client secret") != c.want {
+			t.Errorf("%s: the warnings are %q", name, got)
+		}
+	}
+}
+
+func TestFollowingAGuideCausesNoWarning(t *testing.T) {
+	entries, err := catalog.Load()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, entry := range entries.List() {
+		if entry.SetupGuide == nil {
+			continue
+		}
+		for _, job := range entry.SetupGuide.Jobs {
+			if got := warningsOf(entry, slices.Concat(entry.SetupGuide.BaseScopes, job.Scopes)); got != "" {
+				t.Errorf("%s with the job %q warns %q", entry.ID, job.Title, got)
+			}
 		}
 	}
 }
