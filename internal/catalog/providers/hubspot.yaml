@@ -104,7 +104,7 @@ setup_guide:
         optional in the app, and request them with the parameter optional_scope in authorization_params.
     - text: >-
         The callback URL needs https, or the host localhost. For a try on your own machine, start grantd with
-        GRANTD_HTTP_PUBLIC_URL=http://localhost:8420.
+        GRANTD_HTTP_PUBLIC_URL=http://localhost:PORT, where PORT is the port on which grantd listens.
     - text: The person who connects must be a super admin, or have the permission App Marketplace Access.
       unverified: true
   sources:

@@ -179,7 +179,7 @@ setup_guide:
         needs an account in Microsoft's partner program, and an app that was registered with a work account.
     - text: >-
         The portal refuses a callback URL that begins with http://127.0.0.1. For a try on your own machine, start grantd
-        with GRANTD_HTTP_PUBLIC_URL=http://localhost:8420.
+        with GRANTD_HTTP_PUBLIC_URL=http://localhost:PORT, where PORT is the port on which grantd listens.
     - text: >-
         A redirect URI of the platform Single-page application does not work with a client secret, and its refresh
         tokens expire after 24 hours. Use the platform Web.

@@ -116,7 +116,7 @@ setup_guide:
         examples still show. Older apps must move to the narrower scopes by September 2027.
     - text: >-
         Xero refuses a callback URL that begins with http://127.0.0.1. For a try on your own machine, start grantd with
-        GRANTD_HTTP_PUBLIC_URL=http://localhost:8420.
+        GRANTD_HTTP_PUBLIC_URL=http://localhost:PORT, where PORT is the port on which grantd listens.
       unverified: true
     - text: One grant can open several organisations. Each call names one of them in the header Xero-Tenant-Id.
     - text: A refresh token expires after 60 days without use, so a longer pause of the integration loses its grants.
