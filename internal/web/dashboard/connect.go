@@ -99,7 +99,7 @@ func (v *visit) connectForm(in wire.Integration, values url.Values) (connectBody
 	b.Way = b.Ways[chosen]
 	for name, value := range entry.URLVariables {
 		if value == "" && b.Way.Name != wayLink {
-			b.Variables[name] = cmp.Or(entry.URLVariableTitles[name], words(name))
+			b.Variables[name] = variableLabel(entry, name)
 		}
 	}
 	return b, nil

@@ -87,10 +87,10 @@ func (v *visit) asked(name string) bool {
 	return name == "permission" || v.r.PostForm.Has(name) || v.r.URL.Query().Has(name)
 }
 
-// fault notes what is wrong in a field.
+// fault notes what is wrong in a field. The text also stands above the page, because the field may be out of view.
 func (v *visit) fault(f field, text string) {
 	v.code, v.faults = http.StatusBadRequest, map[string]string{f.Name: text}
-	v.wrong = "Correct the field “" + f.Label + "”."
+	v.wrong = "Correct the field “" + f.Label + "”. " + text
 	if v.r.Method == http.MethodPost {
 		v.wrong = "Nothing was saved. " + v.wrong
 	}

@@ -197,10 +197,14 @@ func (v *visit) saveIntegration() error {
 		return v.showIntegrationForm(in, form)
 	}
 	if retry := form.Get("retry"); retry != "" {
+		if len(saved.Warnings) > 0 {
+			return v.showWarnings(saved, ownPath(retry))
+		}
 		return v.back(ownPath(retry), "")
 	}
 	if len(saved.Warnings) > 0 {
-		v.notice = notices["integration-saved"] + " " + strings.Join(saved.Warnings, " ")
+		v.notice = notices["integration-saved"]
+		v.warnings = saved.Warnings
 		return v.integration()
 	}
 	return v.back(integrationPath(in.ID), "integration-saved")

@@ -141,7 +141,7 @@ func TestOperatorSetsUpACustomersOwnIntegration(t *testing.T) {
 	p.Sees("/ui/integrations", `href="/ui/start"`)
 	p.Sees("/ui/start", "/ui/start?provider=github", "/ui/start?provider=slack")
 	p.Sees("/ui/start?search=xero", "/ui/start?provider=xero")
-	rec := p.Post("/ui/start", "provider", "salesforce", "id", "crm~acme", "tenant", "acme", "client_id", "c1", "secret", "s")
+	rec := p.Post("/ui/start", "provider", "salesforce", "id", "crm~acme", "tenant", "acme", "client_id", "c1", "secret", "s", "scopes", "api")
 	if in, ok := w.Registry.Integrations.Integration("crm~acme"); !ok || in.ClientID != "c1" || rec.Code != 303 {
 		t.Errorf("the integration is %+v after %s", in, apitest.TextOf(rec))
 	}
@@ -183,6 +183,9 @@ func TestEveryProviderCanBeSetUp(t *testing.T) {
 			typed = append(typed, required[1], "acme")
 		}
 		rec := p.Post("/ui/start", filledIn(form, typed...)...)
+		if strings.Contains(rec.Body.String(), "Continue anyway") {
+			rec = p.Post("/ui/connect", "integration", "new", "tenant", "test", "id", "new")
+		}
 		in, ok := w.Registry.Integrations.Integration("new")
 		if !ok {
 			t.Errorf("%s: %s", entry.ID, regexp.MustCompile(`(role="alert"|class="fault"[^>]*)>[^<]*`).FindAllString(rec.Body.String(), -1))

@@ -48,6 +48,7 @@ type frame struct {
 	Scope    string
 	Token    string
 	Notice   string
+	Warnings []string
 	Repeated string // says that a form was sent before
 	Wrong    string
 	Faults   map[string]string // see [visit]
@@ -79,6 +80,7 @@ func (v *visit) frame(page, title string, body any) frame {
 	f := frame{Title: title, Page: page, Menu: v.menu(), Key: v.key.Name, Scope: scopeOf(v.key), Token: v.session.Token, Notice: v.notice, Wrong: v.wrong, Faults: v.faults, AsOf: wire.At(time.Now()), Body: body}
 	f.visit, f.Subtitle, f.Above = v, v.subtitle, v.above(f.Menu)
 	f.Repeated, f.Begun = repeatNotices[v.value("again")], v.slow.begun
+	f.Warnings = v.warnings
 	if v.r.URL.Path == "/ui/search" {
 		f.Search = v.value("q")
 	}

@@ -93,10 +93,41 @@ type setupBody struct {
 // Choices returns the jobs of the provider's guide.
 func (b setupBody) Choices() jobChoices { return jobChoicesOf(b.SetupGuide, b.Values) }
 
+// LocalhostURL returns the public URL with localhost in place of a loopback address, or "" if it has another host.
+func (b setupBody) LocalhostURL() string {
+	u, err := url.Parse(strings.TrimSuffix(b.CallbackURL, "/callback"))
+	if err != nil || !net.ParseIP(u.Hostname()).IsLoopback() {
+		return ""
+	}
+	port := u.Port()
+	u.Host = "localhost"
+	if port != "" {
+		u.Host += ":" + port
+	}
+	return u.String()
+}
+
 // settingField is a field for a member of a setting, such as url_variables.host.
 type settingField struct {
 	Name, Label, Default string
 	Required             bool
+}
+
+// Variable returns the name of the URL variable that the field sets, or "" if it sets something else.
+func (f settingField) Variable() string {
+	if name, ok := strings.CutPrefix(f.Name, "url_variables."); ok {
+		return name
+	}
+	return ""
+}
+
+// variableLabel returns the label of a provider's variable. Forms also have a field for grantd's own tenant.
+func variableLabel(p wire.Provider, name string) string {
+	label := cmp.Or(p.URLVariableTitles[name], words(name))
+	if strings.EqualFold(label, "tenant") {
+		return "Tenant at the provider"
+	}
+	return label
 }
 
 // settingFieldsOf returns fields for what the entry requires and, if the operator has an OAuth
@@ -120,7 +151,7 @@ func settingFieldsOf(p wire.Provider) (all []settingField) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(names)) {
 		_, member, _ := strings.Cut(name, ".")
-		all = append(all, settingField{name, cmp.Or(p.URLVariableTitles[member], words(member)), p.URLVariables[member], names[name]})
+		all = append(all, settingField{name, variableLabel(p, member), p.URLVariables[member], names[name]})
 	}
 	return all
 }
@@ -204,8 +235,26 @@ func (v *visit) setUp() error {
 		v.r.SetPathValue("id", in.ID)
 		return v.editIntegration()
 	}
-	v.notice = strings.TrimSpace("The integration " + id + " is saved. " + strings.Join(in.Warnings, " "))
+	if len(in.Warnings) > 0 {
+		return v.showWarnings(in, retryPath(wire.EventData{Integration: id, Account: tenant + "/" + name}))
+	}
+	v.notice = "The integration " + id + " is saved."
 	return v.connectAt(in, url.Values{"tenant": form["tenant"], "id": {name}})
+}
+
+// warningsBody is the content of the page that shows the warnings about a saved integration.
+type warningsBody struct {
+	Edit    string // the form that corrects the integration, and then leads to Connect
+	Connect string // the form that connects the account
+}
+
+// showWarnings stops on the way from saving an integration to connecting an account, because the customer's page
+// cannot show warnings.
+func (v *visit) showWarnings(in wire.Integration, connectPath string) error {
+	v.subtitle = in.ID
+	v.warnings = in.Warnings
+	edit := integrationPath(in.ID) + "/edit?retry=" + url.QueryEscape(connectPath)
+	return v.show("warnings", "Saved with warnings", warningsBody{Edit: edit, Connect: connectPath})
 }
 
 // setUpAgain answers the form if its integration exists. A person whose first connection has failed most likely wants

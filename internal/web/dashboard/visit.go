@@ -31,6 +31,8 @@ type visit struct {
 	subtitle string // stands below the heading, such as the id of what the heading names
 	notice   string // says what was done, above the page
 	wrong    string // says what was not done, above the page
+	// warnings say what is probably wrong in something that was saved, above the page.
+	warnings []string
 	// faults say what is wrong in the fields of a form, by their names, and code is the status of
 	// HTTP for that; 0: nothing is.
 	faults map[string]string
