@@ -19,6 +19,12 @@ type Phrase struct {
 	Topics []string
 }
 
+// StandsAlone reports whether the phrase has the same meaning without the other phrases of its description. A phrase
+// such as "shared" does not, because it qualifies them.
+func (p Phrase) StandsAlone() bool {
+	return len(p.Topics) > 0 || p.Action == "identify" || p.Action == "offline"
+}
+
 // Phrases returns the phrases in their order.
 func (a Access) Phrases() []Phrase {
 	if a == "" {

@@ -20,12 +20,10 @@ func Approve(v connect.View, accept string) (Page, error) {
 	}
 	text := t.message("approve", words...)
 	p.Title, p.Text = text[0], text[1:]
-	p.Needed = t.scopes(v.Scopes)
+	p.Needed = t.scopes(withImpliedAccess(v.Scopes))
 	p.Small = t.word("approver_decides", words...)
 	p.Form = &Form{Plain: v.PlainOrigins, Button: t.word("continue", words...)}
-	if len(v.Scopes) > 0 {
-		p.Text = append(p.Text, t.word("approve_scopes"))
-	}
+	p.Text = append(p.Text, t.word("approve_scopes"))
 	return p, nil
 }
 

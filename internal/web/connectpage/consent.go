@@ -47,12 +47,10 @@ func consent(v connect.View, entered url.Values, accept string) (Page, error) {
 	if err != nil {
 		return Page{}, err
 	}
-	p.Scopes = t.scopeList(v.Scopes)
+	p.Scopes = t.scopeList(withImpliedAccess(v.Scopes))
 	p.Small = t.word("you_decide", words...)
 	p.Form = &Form{Plain: v.PlainOrigins, Button: t.word("continue", words...)}
-	if len(v.Scopes) > 0 {
-		p.Text = append(p.Text, t.word("asks_for"))
-	}
+	p.Text = append(p.Text, t.word("asks_for"))
 	if entered != nil {
 		p.Status, p.Problem = http.StatusBadRequest, t.word("check_input", words...)
 	}

@@ -1,6 +1,7 @@
 package connectpage
 
 import (
+	"cmp"
 	"maps"
 	"net/http/httptest"
 	"slices"
@@ -95,6 +96,60 @@ func TestEveryPageWithScopesHasTheirDescriptionsAndNames(t *testing.T) {
 			if !strings.Contains(w.Body.String(), want) {
 				t.Errorf("the page %q lacks %s", name, want)
 			}
+		}
+	}
+}
+
+// textOf returns each description, or else the name, separated by bars.
+func textOf(lines []Scope) string {
+	var all []string
+	for _, line := range lines {
+		all = append(all, cmp.Or(line.Description, line.Name))
+	}
+	return strings.Join(all, " | ")
+}
+
+func TestAListRepeatsASentenceOnlyIfItIsQualified(t *testing.T) {
+	english, err := textsFor("en")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		first, second scopeaccess.Access
+		want          string
+	}{
+		{"identify; read profile details", "read profile details", "See who is signed in. Read profile details."},
+		{"read profile details", "identify; read profile details", "Read profile details. | See who is signed in."},
+		{"read files; chosen", "read files", "Read files. This is limited to what is opened or created with this application. | Read files."},
+		{"read files; shared", "read email; shared", "Read files. This includes what others have shared. | Read email. This includes what others have shared."},
+	} {
+		list := english.scopeList([]connect.Scope{{Name: "a", Access: c.first}, {Name: "b", Access: c.second}})
+		if got := textOf(list.Lines); got != c.want || !slices.Equal(list.Names, []string{"a", "b"}) {
+			t.Errorf("%q and %q read %q with the names %q, want %q", c.first, c.second, got, list.Names, c.want)
+		}
+	}
+}
+
+func TestPagesSayOnceThatAccessLasts(t *testing.T) {
+	const lasts = "Keep this access while nobody is using the application."
+	for _, c := range []struct {
+		scopes []connect.Scope
+		want   string
+		names  []string
+	}{
+		{[]connect.Scope{{Name: "mail", Access: "read email"}}, "Read email. | " + lasts, []string{"mail"}},
+		{[]connect.Scope{{Name: "unknown"}}, "unknown | " + lasts, nil},
+		{[]connect.Scope{{Name: "offline_access", Access: "offline"}}, lasts, []string{"offline_access"}},
+		{[]connect.Scope{{Name: "offline_access", Access: "offline", Description: "Sync at night"}}, "Sync at night", []string{"offline_access"}},
+		{nil, "Use all permissions that are set up for this application, or were granted to it earlier. | " + lasts, nil},
+	} {
+		p, err := Consent(connect.View{Scopes: c.scopes}, "en")
+		if got := textOf(p.Scopes.Lines); err != nil || got != c.want || !slices.Equal(p.Scopes.Names, c.names) {
+			t.Errorf("the consent for %+v reads %q with the names %q, want %q; %v", c.scopes, got, p.Scopes.Names, c.want, err)
+		}
+		p, err = Approve(connect.View{Scopes: c.scopes}, "en")
+		if got := textOf(p.Needed); err != nil || got != c.want {
+			t.Errorf("the approval for %+v reads %q, want %q; %v", c.scopes, got, c.want, err)
 		}
 	}
 }
