@@ -27,9 +27,10 @@ const accessTTL = time.Hour
 // maxTokenBytes is several times the length of the longest tokens that providers commonly issue.
 const maxTokenBytes = 16 << 10
 
-func checkTokenBytes(n int) error {
+// CheckTokenBytes returns an error unless tokens can be padded to the length.
+func CheckTokenBytes(n int) error {
 	if n < 0 || n > maxTokenBytes {
-		return fmt.Errorf("bench: tokens of %d bytes; at most %d are possible", n, maxTokenBytes)
+		return fmt.Errorf("bench: tokens of %d bytes; 0 to %d are possible", n, maxTokenBytes)
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"github.com/grantd/grantd/bench/service"
+	"github.com/grantd/grantd/bench/strict"
 )
 
 // DefaultKills is how often a process is killed in a scenario.
@@ -59,11 +60,13 @@ func Run(ctx context.Context, c Config) (*Report, error) {
 	if c.Runs = cmp.Or(c.Runs, 1); c.Runs < 0 || c.Runs > maxRuns {
 		return nil, fmt.Errorf("bench: %d runs; 1 to %d are possible", c.Runs, maxRuns)
 	}
-	if err := checkTokenBytes(c.TokenBytes); err != nil {
+	if err := CheckTokenBytes(c.TokenBytes); err != nil {
 		return nil, err
 	}
 	r := &runner{Config: c, report: newReport(c.Strategies)}
-	r.report.TokenBytes = c.TokenBytes
+	if c.TokenBytes > strict.AccessTokenLen { // otherwise nothing is padded
+		r.report.TokenBytes = c.TokenBytes
+	}
 	if c.Runs > 1 {
 		r.report.Runs = c.Runs
 	}

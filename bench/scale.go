@@ -109,7 +109,7 @@ func Scale(ctx context.Context, c ScaleConfig) (r ScaleReport, err error) {
 	if resting := c.Accounts / 100 * c.UnusedPercent; c.Wake < 0 || c.Wake > resting {
 		return r, fmt.Errorf("bench: %d accounts to wake; with %d percent in use, 0 to %d are possible", c.Wake, 100-c.UnusedPercent, resting)
 	}
-	if err := checkTokenBytes(c.TokenBytes); err != nil {
+	if err := CheckTokenBytes(c.TokenBytes); err != nil {
 		return r, err
 	}
 	if c.RateLimit < 0 {

@@ -48,6 +48,7 @@ func writeComparison(w io.Writer, tables []bench.Table) error {
 			problems = append(problems, fmt.Errorf("%s: %w", t.Scenario, err))
 		}
 	}
+	fmt.Fprintln(out, "\nPREVIOUS and CHECKOUT are medians. CHANGE is estimated from the differences within pairs of runs, so it need not be their ratio.")
 	return errors.Join(append(problems, out.Flush())...)
 }
 
@@ -55,7 +56,7 @@ func writeComparison(w io.Writer, tables []bench.Table) error {
 func checkLoad(t bench.Table) error {
 	for _, r := range t.Results {
 		if slices.ContainsFunc(r.Runs, func(run bench.Result) bool { return run.Failed > 0 || run.LateStart > 0 }) {
-			return fmt.Errorf("calls failed or began late in a run of %s, so the verdicts are not reliable", r.Strategy)
+			return fmt.Errorf("calls failed or began late in a run of %s, so the verdicts are not reliable; repeat the comparison on an idle machine", r.Strategy)
 		}
 	}
 	return nil

@@ -58,6 +58,7 @@ func (o options) run(ctx context.Context) (err error) {
 		return err
 	}
 	if o.against == "" {
+		fmt.Fprintln(os.Stderr, "comparing with the previous release in", releasesPage)
 		if o.against, err = previousRelease("."); err != nil {
 			return err
 		}
@@ -91,6 +92,9 @@ func (o options) config() (bench.Config, error) {
 	c := bench.Config{Runs: o.runs, TokenBytes: o.tokenBytes}
 	if o.runs < minPairs || o.runs > maxPairs {
 		return c, fmt.Errorf("-runs must be %d to %d; with fewer, no difference can exceed the noise", minPairs, maxPairs)
+	}
+	if err := bench.CheckTokenBytes(o.tokenBytes); err != nil {
+		return c, err
 	}
 	if o.strategy != "grantd" && o.strategy != "grantd-3" {
 		return c, errors.New("-strategy must be grantd or grantd-3")

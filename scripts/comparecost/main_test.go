@@ -120,6 +120,7 @@ func TestWrongFlagsAreRefused(t *testing.T) {
 	for o, want := range map[options]string{
 		{runs: 7, strategy: "grantd", scenarios: "hot"}:    "-runs",
 		{runs: 8, strategy: "redis", scenarios: "hot"}:     "-strategy",
+		{runs: 8, tokenBytes: -1}:                          "tokens of -1 bytes",
 		{runs: 8, strategy: "grantd", scenarios: "hot,no"}: `no scenario "no"`,
 	} {
 		if _, err := o.config(); err == nil || !strings.Contains(err.Error(), want) {

@@ -40,8 +40,13 @@ simulated provider revokes a grant if a refresh token is used twice. It starts P
 Redis if they are installed. A complete run takes about 70 minutes, mostly for the scenarios
 that kill processes and for the bad days: revoked, refused and tenant-hangs.
 
+REFRESHES counts the requests to the provider, and PEAK/S the most of them within a second. P50 to
+MAX are the waits of callers who got a token. P99 IF VALID covers only those whose token needed no
+refresh. TOKENS/S is the highest rate of reads, which only the scenario fresh measures.
+
 The cost is the processor time and the bytes written of all processes of a strategy, for each
-refresh, or for each read if no token expires. It is measured on Linux only.
+refresh, or for each read if no token expires. The cost of a refresh includes the scenario's
+reads. It is measured on Linux only.
 
 A single run can be far off on a busy machine. With --runs, the strategies take turns in each
 scenario, and the tables show the median of each figure, with its smallest and largest value.
@@ -218,7 +223,7 @@ func chosen[T any](names, what string, all []T, nameOf func(T) string) ([]T, err
 		name = strings.TrimSpace(name)
 		at := slices.IndexFunc(all, func(v T) bool { return nameOf(v) == name })
 		if at < 0 {
-			return nil, command.Usagef("there is no %s %q; grantd bench --help lists them", what, name)
+			return nil, command.Usagef("there is no %s %q", what, name)
 		}
 		if !slices.ContainsFunc(some, func(v T) bool { return nameOf(v) == name }) {
 			some = append(some, all[at])

@@ -83,7 +83,7 @@ func TestBenchRunsWhatIsOptInOnlyIfItIsNamed(t *testing.T) {
 
 func TestBenchRefusesImpossibleTokens(t *testing.T) {
 	for _, length := range []string{"-1", "16385"} {
-		if r := benchFailing("--token-bytes", length); r.Code != 2 || !strings.Contains(r.Stderr, "at most 16384") {
+		if r := benchFailing("--token-bytes", length); r.Code != 2 || !strings.Contains(r.Stderr, "0 to 16384") {
 			t.Errorf("%s: %+v", length, r)
 		}
 	}
