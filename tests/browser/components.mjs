@@ -103,7 +103,8 @@ async function choose(name, button, ...keys) {
   saw.faults.push(...await faults(page, axe))
   await page.screenshot({ path: join(pictures, `component-${button}.png`) })
   for (const key of keys) await page.keyboard.press(key)
-  await page.getByRole('dialog').waitFor({ state: 'detached' })
+  // A closed dialog loses its role at once, but the focus moves only with its close event, which removes it.
+  await page.locator('dialog').waitFor({ state: 'detached' })
 }
 await choose('Monitors', 'Rename', 'ControlOrMeta+A', 'W', 'Enter')
 await page.getByRole('status').getByText('Monitors, W: Renamed').waitFor()
