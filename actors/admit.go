@@ -36,7 +36,7 @@ func (s *System) admitAndAwait(ctx context.Context, ref model.Ref, overloaded on
 	queues, why := s.admit(ref, first, overloaded)
 	if queues {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, refreshWaitTimeout) // for the queue and the refresh together
+		ctx, cancel = context.WithTimeout(ctx, model.RefreshWaitTimeout) // for the queue and the refresh together
 		defer cancel()
 		begun, why = s.queueForRoom(ctx)
 	}
@@ -77,11 +77,22 @@ func (s *System) admit(ref model.Ref, first bool, overloaded onOverload) (queues
 
 // queueForRoom counts the caller among those that wait, while it is in the node's queue.
 func (s *System) queueForRoom(ctx context.Context) (begun func(), why *model.Unavailable) {
-	defer s.counters.Waiting.Add(-1)
-	if s.counters.Waiting.Add(1) > int64(s.policy.MaxWaiting) {
+	if !s.beginWaiting() {
 		return nil, errTooManyWaiting
 	}
+	defer s.endWaiting()
 	return s.load.Queue(ctx)
 }
+
+// beginWaiting counts a caller that waits, until endWaiting is called. It reports false if too many wait already.
+func (s *System) beginWaiting() bool {
+	if s.counters.Waiting.Add(1) > int64(s.policy.MaxWaiting) {
+		s.endWaiting()
+		return false
+	}
+	return true
+}
+
+func (s *System) endWaiting() { s.counters.Waiting.Add(-1) }
 
 var errTooManyWaiting = model.CauseOverloaded.Refusal(model.ScopeNode, time.Second, "")

@@ -37,7 +37,7 @@ func (sh *shard) call(rec *model.Account, j *job, deadline time.Time) {
 		failure = sys.checkRetriedToken(ctx, rec, j, renewal)
 	}
 	if failure == nil {
-		slow := time.AfterFunc(refreshWaitTimeout, func() { sh.signal(rec.Ref, j.overdue, nil) })
+		slow := time.AfterFunc(model.RefreshWaitTimeout, func() { sh.signal(rec.Ref, j.overdue, nil) })
 		if j.request.IsNarrow() {
 			got, failure = sh.requestNarrowToken(ctx, rec, j, renewal)
 		} else {

@@ -93,7 +93,7 @@ func (s *System) retryBriefFailures(ctx context.Context, ask func(context.Contex
 	if _, ok := errors.AsType[*health.BriefFailure](r.err); !ok {
 		return r
 	}
-	ctx, cancel := context.WithDeadline(ctx, start.Add(refreshWaitTimeout))
+	ctx, cancel := context.WithDeadline(ctx, start.Add(model.RefreshWaitTimeout))
 	defer cancel()
 	for {
 		brief, ok := errors.AsType[*health.BriefFailure](r.err)
@@ -107,10 +107,10 @@ func (s *System) retryBriefFailures(ctx context.Context, ask func(context.Contex
 
 // waitForRetry reports whether the caller should ask again. It counts among the callers that wait meanwhile.
 func (s *System) waitForRetry(ctx context.Context, brief *health.BriefFailure) bool {
-	defer s.counters.Waiting.Add(-1)
-	if s.counters.Waiting.Add(1) > int64(s.policy.MaxWaiting) {
+	if !s.beginWaiting() {
 		return false
 	}
+	defer s.endWaiting()
 	timer := time.NewTimer(time.Until(brief.Retry))
 	defer timer.Stop()
 	select {

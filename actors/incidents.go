@@ -163,7 +163,7 @@ func (r refusedAccounts) each(ctx context.Context, integration string, state mod
 }
 
 func (r refusedAccounts) Retry(ctx context.Context, ref model.Ref, due func(*model.Account) incident.Cause) error {
-	ctx, cancel := context.WithTimeout(ctx, refreshWaitTimeout)
+	ctx, cancel := context.WithTimeout(ctx, model.RefreshWaitTimeout)
 	defer cancel()
 	_, err := r.sys.scheduleRetry(ctx, ref, due)
 	for _, gone := range []error{model.ErrNotFound, model.ErrDisconnected, model.ErrNeedsReauth, model.ErrClosing} {

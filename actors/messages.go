@@ -160,11 +160,10 @@ func (s *System) send(req request, wait func(<-chan result) result) result {
 	if s.ctx.Err() != nil {
 		return result{err: model.ErrNotOwner}
 	}
-	if s.counters.Waiting.Add(1) > int64(s.policy.MaxWaiting) {
-		s.counters.Waiting.Add(-1)
+	if !s.beginWaiting() {
 		return result{err: errTooManyWaiting}
 	}
-	defer s.counters.Waiting.Add(-1)
+	defer s.endWaiting()
 	r := make(chan result, 1)
 	s.of(req.ref).tell(&message{ref: req.ref, apply: func(a *account) { req.apply(a, r) }, refuse: reply(r).fail, stopAfter: req.stopAfter})
 	return wait(r)

@@ -44,7 +44,7 @@ func (s *System) NarrowToken(ctx context.Context, ref model.Ref, r model.NarrowR
 // awaitNarrow asks the account's actor. A caller that gets no room waits here, so that the account's other tokens
 // need not.
 func (s *System) awaitNarrow(ctx context.Context, ref model.Ref, r model.NarrowRequest) result {
-	waiting, cancel := context.WithTimeout(ctx, refreshWaitTimeout)
+	waiting, cancel := context.WithTimeout(ctx, model.RefreshWaitTimeout)
 	defer cancel()
 	for {
 		got := s.askForRefresh(ctx, ref, refuseCaller, func(a *account, w waiter) { a.askNarrow(w, r) })

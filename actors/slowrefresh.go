@@ -9,11 +9,6 @@ import (
 
 // A refresh that takes long: callers are told to ask again, and the request goes on.
 
-// refreshWaitTimeout is how long a caller waits for a refresh. The provider may take much longer. The
-// request goes on then, because its answer may hold the only refresh token, and the caller
-// can ask again.
-const refreshWaitTimeout = 10 * time.Second
-
 var (
 	errSlowRefresh = model.CauseInFlight.Refusal(model.ScopeAccount, 2*time.Second, "the provider has not answered yet; its answer is waited for, ask again")
 	errQueued      = model.CauseQueued.Refusal(model.ScopeIntegration, 2*time.Second, "the refresh still waits for its turn among the integration's requests; ask again")

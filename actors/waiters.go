@@ -58,7 +58,7 @@ func (a *account) wait(w waiter) {
 		w.lacksToken = !w.narrow.ReplacesToken()
 	}
 	if w.until.IsZero() { // else it has waited already
-		w.until = time.Now().Add(refreshWaitTimeout)
+		w.until = time.Now().Add(model.RefreshWaitTimeout)
 	}
 	a.waiters = append(a.waiters, w)
 	if a.exclusive.suspendsRefreshes || a.expectsFate() || a.waitsForRetry() {

@@ -55,7 +55,7 @@ func judge(err error, idempotent bool) step {
 
 var (
 	errNoOwner = errors.New("this node knows no owner of the shard")
-	// errReach is the cause of a context that ended because a replica shall be asked.
+	// errReach is the cause of a context that ended because a replica shall be asked, or has answered.
 	errReach = errors.New("the owner did not answer in time")
 )
 

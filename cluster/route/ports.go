@@ -32,4 +32,5 @@ type Leased interface {
 // Peers reaches other nodes: see rpc.Peers.
 type Peers interface {
 	At(node string) rpc.Owned
+	TokenAfterRefresh(ctx context.Context, node string, ref model.Ref, minTTL time.Duration) (model.Token, error)
 }

@@ -216,6 +216,13 @@ type peers struct {
 	nodes map[string]*node
 	mu    sync.Mutex
 	down  map[string]error
+
+	afterRefresh atomic.Bool // TokenAfterRefresh was called
+}
+
+func (p *peers) TokenAfterRefresh(ctx context.Context, name string, ref model.Ref, minTTL time.Duration) (model.Token, error) {
+	p.afterRefresh.Store(true)
+	return p.At(name).Token(ctx, ref, minTTL)
 }
 
 func (p *peers) At(name string) rpc.Owned {
@@ -652,6 +659,9 @@ func TestSlowOwnerIsAwaitedIfNoReplicaHasAToken(t *testing.T) {
 		tok, err := r.Token(t.Context(), crm, 0)
 		if err != nil || tok.Replica || time.Since(began) != 4*time.Second {
 			t.Errorf("%+v %v after %v", tok, err, time.Since(began))
+		}
+		if asked := r.n2.count("token"); asked != 1 {
+			t.Errorf("the owner was asked %d times, so the request lost its place in the owner's queue", asked)
 		}
 	})
 }

@@ -66,9 +66,7 @@ type Router struct {
 	cfg      Config
 	counters Counters
 	learned  []atomic.Pointer[target] // by shard: the leader that other nodes named
-
-	refreshWaits refreshWaits
-	asking       atomic.Int64 // requests that wait for a leader, or for its answer
+	asking   atomic.Int64             // requests that wait for a leader, or for its answer
 }
 
 // Counters count since the start of the process. They may be read at any time.
@@ -132,105 +130,6 @@ func (r *Router) leads(shard int) bool {
 
 // mayHoldLease reports whether a read lease may let this node answer for a shard.
 func (r *Router) mayHoldLease(shard int) bool { return r.cfg.Leased != nil && !r.leads(shard) }
-
-// errOlderOwner replaces the error of an owner that cannot tell a form that it does not know from a
-// wrong key.
-var errOlderOwner = &model.Unavailable{
-	Err:    model.ErrSealed,
-	Reason: "the account's node runs an earlier version, which may not know this type of account; upgrade that node before you change any key",
-}
-
-// Token returns a valid token from this node's replica if the node holds a read lease.
-// Otherwise it returns the account's token from its owner. If no owner is known, or if it does
-// not answer within Config.Reach, Token asks the replicas, this node's own first. A
-// replica's token must live for at least minTTL, and is marked. If no replica has one,
-// Token waits for the owner. A node that has just returned looks for the owner for all of
-// Config.Reach before it asks a replica. If this node's own copy of the token has expired, the
-// owner may take any time.
-func (r *Router) Token(ctx context.Context, ref model.Ref, minTTL time.Duration) (model.Token, error) {
-	if r.cfg.IsClosing(ref.Tenant) {
-		return model.Token{}, model.ErrClosing
-	}
-	shard := r.cfg.ShardOf(ref)
-	if r.leads(shard) {
-		t, err := r.cfg.Local.Token(ctx, ref, minTTL)
-		if err == nil || judge(err, true) == final {
-			r.counters.TokensAsLeader.Add(1)
-			return t, err
-		}
-	} else if r.cfg.Leased != nil {
-		if t, ok := r.cfg.Leased.Token(ctx, shard, ref, minTTL); ok {
-			r.counters.TokensLeased.Add(1)
-			return t, nil
-		}
-	}
-	r.counters.TokensForwarded.Add(1)
-	ctx, cancel := r.bounded(ctx)
-	defer cancel()
-	askLeader, tokenAt := reach[model.Token], r.tokenAt
-	if !r.cfg.JustReturned() && r.mayHoldLease(shard) && r.cfg.Leased.SeemsExpired(shard, ref, minTTL) {
-		askLeader, tokenAt = ask[model.Token], r.tokenAfterRefresh // A late answer is no reason to ask the replicas.
-	}
-	q := &request[model.Token]{
-		shard: shard, idempotent: true, impatient: !r.cfg.JustReturned(),
-		do: func(ctx context.Context, node string) (model.Token, error) { return tokenAt(ctx, node, ref, minTTL) },
-	}
-	t, err := askLeader(ctx, r, q)
-	if !isUnreached(err) || ctx.Err() != nil {
-		return t, r.forCallers(err)
-	}
-	if t, ok := r.replicaToken(ctx, shard, ref, minTTL); ok {
-		r.counters.Replica.Add(1)
-		return t, nil
-	}
-	q.impatient = false
-	t, err = ask(ctx, r, q)
-	return t, r.forCallers(err)
-}
-
-// tokenAt asks one node for a token.
-func (r *Router) tokenAt(ctx context.Context, node string, ref model.Ref, minTTL time.Duration) (model.Token, error) {
-	t, err := r.at(node).Token(ctx, ref, minTTL)
-	if errors.Is(err, model.ErrSealed) && r.cfg.IsOlder(node) {
-		err = errOlderOwner
-	}
-	return t, err
-}
-
-// reach asks the owner and gives up after Config.Reach.
-func reach[T any](ctx context.Context, r *Router, q *request[T]) (T, error) {
-	ctx, cancel := r.within(ctx)
-	defer cancel()
-	return ask(ctx, r, q)
-}
-
-// replicaToken asks the replicas one after the other, this node's own first.
-func (r *Router) replicaToken(ctx context.Context, shard int, ref model.Ref, minTTL time.Duration) (model.Token, bool) {
-	if r.cfg.LocalReplica(shard) {
-		if t, err := r.cfg.Local.ReplicaToken(ctx, ref, minTTL); err == nil {
-			return t, true
-		}
-	}
-	ask := func(node string) (model.Token, error) {
-		ctx, cancel := r.within(ctx)
-		defer cancel()
-		return r.at(node).ReplicaToken(ctx, ref, minTTL)
-	}
-	nodes := r.cfg.Replicas(shard)
-	if leader, _ := r.cfg.Leader(shard); leader != "" {
-		nodes = append(without(nodes, leader), leader) // last: it did not answer just now
-	}
-	for _, node := range nodes {
-		if node == r.cfg.Self || ctx.Err() != nil {
-			continue
-		}
-		if t, err := ask(node); err == nil {
-			t.Replica = true
-			return t, true
-		}
-	}
-	return model.Token{}, false
-}
 
 // NarrowToken gets a narrow token from the owner, because no replica has one.
 func (r *Router) NarrowToken(ctx context.Context, ref model.Ref, n model.NarrowRequest) (model.Token, error) {
@@ -521,6 +420,13 @@ func (r *Router) History(ctx context.Context, ref model.Ref, below uint64, limit
 	}, func(ctx context.Context) (model.History, error) {
 		return r.cfg.Local.ReplicaHistory(ctx, ref, below, limit)
 	})
+}
+
+// reach asks the owner and gives up after Config.Reach.
+func reach[T any](ctx context.Context, r *Router, q *request[T]) (T, error) {
+	ctx, cancel := r.within(ctx)
+	defer cancel()
+	return ask(ctx, r, q)
 }
 
 // read asks the owner, then this node's replica, then waits for the owner. A replica

@@ -36,7 +36,8 @@ type Peers struct {
 // peer is the connection to another node.
 type peer struct {
 	*exchange.Client
-	waiting chan struct{} // holds a value for each request that waits there
+	waiting    chan struct{} // holds a value for each request that waits there
+	refreshing chan struct{} // the same for those of [Peers.TokenAfterRefresh]
 }
 
 const (
@@ -46,7 +47,11 @@ const (
 	// coordinate.
 	inFlight = 1024
 	mayWait  = inFlight * 3 / 4
+	// mayWaitForRefresh bounds the requests for expired tokens, so that those for valid tokens do not wait behind them.
+	mayWaitForRefresh = mayWait * 5 / 6
 )
+
+var errPeersClosed = fmt.Errorf("%w: %w", exchange.ErrNotSent, exchange.ErrClosed)
 
 // NewPeers returns peers that are not connected yet. Callers must close them.
 func NewPeers(cfg PeersConfig) *Peers {
@@ -69,7 +74,7 @@ func (p *Peers) client(node string) *peer {
 	}
 	cfg := p.cfg.Client
 	cfg.Dial = func(ctx context.Context) (net.Conn, error) { return p.cfg.Dial(ctx, node) }
-	c = &peer{exchange.NewClient(cfg), make(chan struct{}, mayWait)}
+	c = &peer{exchange.NewClient(cfg), make(chan struct{}, mayWait), make(chan struct{}, mayWaitForRefresh)}
 	p.clients[node] = c
 	return c
 }
@@ -116,7 +121,7 @@ func (p *Peers) close(which func(node string) bool) {
 func (p *Peers) ask(ctx context.Context, node string, req *rpcpb.Request) (*rpcpb.Response, error) {
 	c := p.client(node)
 	if c == nil {
-		return nil, fmt.Errorf("%w: %w", exchange.ErrNotSent, exchange.ErrClosed)
+		return nil, errPeersClosed
 	}
 	if k, _ := kindOf(req); k.waits {
 		select {

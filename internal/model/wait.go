@@ -12,6 +12,11 @@ type Wait struct {
 	Until time.Time
 }
 
+// RefreshWaitTimeout is how long a caller waits for a refresh. The provider may take much longer. The
+// request goes on then, because its answer may hold the only refresh token, and the caller
+// can ask again.
+const RefreshWaitTimeout = 10 * time.Second
+
 // Work is something that grantd does for an account by itself.
 type Work string
 

@@ -5,7 +5,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/grantd/grantd/cluster/route"
@@ -33,48 +32,38 @@ func followerOf(r *rig, leader func(int) (string, uint64)) *route.Router {
 
 func ledByN2(int) (string, uint64) { return "n2", 5 }
 
-func TestWaitsForRefreshesLeaveRoomForValidTokens(t *testing.T) {
+func TestOnlyRequestsForExpiredTokensAreSentAsSuch(t *testing.T) {
 	inRig(t, func(t *testing.T, r *rig) {
-		const callers, connectionTakes = 2000, 768
-		router, refreshed := followerOf(r, ledByN2), make(chan struct{})
-		r.n2.become(func(context.Context, string) error {
-			<-refreshed
-			return nil
-		})
-		var all sync.WaitGroup
-		ask := func(ref model.Ref) {
-			if _, err := router.Token(t.Context(), ref, 0); err != nil {
-				t.Error(err)
+		r.n2.become(owns)
+		for _, ref := range []model.Ref{{Tenant: "acme", ID: "valid"}, crm} {
+			_, err := followerOf(r, ledByN2).Token(t.Context(), ref, 0)
+			if sentAsExpired := r.peers.afterRefresh.Swap(false); err != nil || sentAsExpired != (ref == crm) {
+				t.Errorf("%v: sent as expired: %t, %v", ref, sentAsExpired, err)
 			}
-		}
-		for range callers {
-			all.Go(func() { ask(crm) })
-		}
-		time.Sleep(3 * time.Second)
-		sent := r.n2.count("token")
-		all.Go(func() { ask(model.Ref{Tenant: "acme", ID: "valid"}) })
-		synctest.Wait()
-		if now := r.n2.count("token"); sent >= connectionTakes || now != sent+1 {
-			t.Errorf("%d requests wait at the leader, and %d after one for a valid token", sent, now)
-		}
-		close(refreshed)
-		all.Wait()
-		if asked, replicas := r.n2.count("token"), r.n3.count("replica token"); asked != callers+1 || replicas != 0 {
-			t.Errorf("the leader was asked %d times, and a replica %d times", asked, replicas)
 		}
 	})
 }
 
 func TestAReplicaThatIsBehindStillAsksTheOthers(t *testing.T) {
-	inRig(t, func(t *testing.T, r *rig) {
-		r.down("n2", true)
-		r.n3.copy = true
-		begun := time.Now()
-		token, err := followerOf(r, ledByN2).Token(t.Context(), crm, 0)
-		if err != nil || !token.Replica || time.Since(begun) > 0 {
-			t.Errorf("after %v: %+v, %v", time.Since(begun), token, err)
-		}
-	})
+	for name, c := range map[string]struct {
+		fail  func(*rig)
+		after time.Duration
+	}{
+		"the leader is down":   {func(r *rig) { r.down("n2", true) }, 0},
+		"the leader is silent": {func(r *rig) { r.n2.act = hangs }, time.Second},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inRig(t, func(t *testing.T, r *rig) {
+				c.fail(r)
+				r.n3.copy = true
+				begun := time.Now()
+				token, err := followerOf(r, ledByN2).Token(t.Context(), crm, 0)
+				if err != nil || !token.Replica || time.Since(begun) != c.after {
+					t.Errorf("after %v: %+v, %v", time.Since(begun), token, err)
+				}
+			})
+		})
+	}
 }
 
 func TestManyRequestsLookForALeaderLessOften(t *testing.T) {

@@ -1,0 +1,124 @@
+package route
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"github.com/grantd/grantd/internal/model"
+)
+
+// errOlderOwner replaces the error of an owner that cannot tell a form that it does not know from a
+// wrong key.
+var errOlderOwner = &model.Unavailable{
+	Err:    model.ErrSealed,
+	Reason: "the account's node runs an earlier version, which may not know this type of account; upgrade that node before you change any key",
+}
+
+// Token returns a valid token from this node's replica if the node holds a read lease.
+// Otherwise it returns the account's token from its owner. If no owner is known, or if it does
+// not answer within Config.Reach, Token asks the replicas, this node's own first. A
+// replica's token must live for at least minTTL, and is marked. If no replica has one,
+// Token waits for the owner. A node that has just returned looks for the owner for all of
+// Config.Reach before it asks a replica.
+func (r *Router) Token(ctx context.Context, ref model.Ref, minTTL time.Duration) (model.Token, error) {
+	if r.cfg.IsClosing(ref.Tenant) {
+		return model.Token{}, model.ErrClosing
+	}
+	shard := r.cfg.ShardOf(ref)
+	if r.leads(shard) {
+		t, err := r.cfg.Local.Token(ctx, ref, minTTL)
+		if err == nil || judge(err, true) == final {
+			r.counters.TokensAsLeader.Add(1)
+			return t, err
+		}
+	} else if r.cfg.Leased != nil {
+		if t, ok := r.cfg.Leased.Token(ctx, shard, ref, minTTL); ok {
+			r.counters.TokensLeased.Add(1)
+			return t, nil
+		}
+	}
+	r.counters.TokensForwarded.Add(1)
+	ctx, cancel := r.bounded(ctx)
+	defer cancel()
+	t, err := r.forwardToken(ctx, shard, ref, minTTL)
+	return t, r.forCallers(err)
+}
+
+// forwardToken asks the owner, and the replicas if the owner is not reached or slow. The request to a slow owner
+// goes on meanwhile, so that it keeps its place in the owner's queue.
+func (r *Router) forwardToken(ctx context.Context, shard int, ref model.Ref, minTTL time.Duration) (model.Token, error) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	var fromReplica model.Token
+	askReplicas := sync.OnceValue(func() (found bool) {
+		if fromReplica, found = r.replicaToken(ctx, shard, ref, minTTL); found {
+			cancel(errReach)
+		}
+		return found
+	})
+	slow := time.AfterFunc(r.cfg.Reach, func() { askReplicas() })
+	defer func() {
+		cancel(nil)
+		if !slow.Stop() {
+			askReplicas() // waits for the timer's call
+		}
+	}()
+
+	q := r.tokenRequest(shard, ref, minTTL)
+	t, err := ask(ctx, r, q)
+	if isUnreached(err) && ctx.Err() == nil && !askReplicas() && q.impatient {
+		q.impatient = false
+		t, err = ask(ctx, r, q)
+	}
+	if isUnreached(err) && context.Cause(ctx) == errReach {
+		r.counters.Replica.Add(1)
+		return fromReplica, nil
+	}
+	return t, err
+}
+
+// tokenRequest returns the request for the owner.
+func (r *Router) tokenRequest(shard int, ref model.Ref, minTTL time.Duration) *request[model.Token] {
+	needsRefresh := r.mayHoldLease(shard) && r.cfg.Leased.SeemsExpired(shard, ref, minTTL)
+	do := func(ctx context.Context, node string) (t model.Token, err error) {
+		if needsRefresh && node != r.cfg.Self {
+			t, err = r.cfg.Peers.TokenAfterRefresh(ctx, node, ref, minTTL)
+		} else {
+			t, err = r.at(node).Token(ctx, ref, minTTL)
+		}
+		if errors.Is(err, model.ErrSealed) && r.cfg.IsOlder(node) {
+			err = errOlderOwner
+		}
+		return t, err
+	}
+	return &request[model.Token]{shard: shard, idempotent: true, impatient: !r.cfg.JustReturned(), do: do}
+}
+
+// replicaToken asks the replicas one after the other, this node's own first.
+func (r *Router) replicaToken(ctx context.Context, shard int, ref model.Ref, minTTL time.Duration) (model.Token, bool) {
+	if r.cfg.LocalReplica(shard) {
+		if t, err := r.cfg.Local.ReplicaToken(ctx, ref, minTTL); err == nil {
+			return t, true
+		}
+	}
+	ask := func(node string) (model.Token, error) {
+		ctx, cancel := r.within(ctx)
+		defer cancel()
+		return r.at(node).ReplicaToken(ctx, ref, minTTL)
+	}
+	nodes := r.cfg.Replicas(shard)
+	if leader, _ := r.cfg.Leader(shard); leader != "" {
+		nodes = append(without(nodes, leader), leader) // last: it did not answer just now
+	}
+	for _, node := range nodes {
+		if node == r.cfg.Self || ctx.Err() != nil {
+			continue
+		}
+		if t, err := ask(node); err == nil {
+			t.Replica = true
+			return t, true
+		}
+	}
+	return model.Token{}, false
+}
