@@ -24,8 +24,7 @@ func (s *System) Account(ctx context.Context, ref model.Ref) (model.AccountView,
 // Published returns the record that the account's actor has published, which must not be changed. It is nil if the
 // account has no actor on this node, or while the actor replaces the token or the state.
 func (s *System) Published(ref model.Ref) *model.Account {
-	rec, _ := s.snapshots.get(ref, time.Now())
-	return rec
+	return s.snapshots.look(ref)
 }
 
 // History returns a page of what happened to an account, newest first, or

@@ -41,10 +41,24 @@ func (s *snapshots) get(ref model.Ref, now time.Time) (rec *model.Account, repla
 	if sec := now.Unix(); view.used.Load() != sec {
 		view.used.Store(sec)
 	}
-	if view.replacing.Load() {
+	return view.published()
+}
+
+// look is get for a read that must not keep the actor in memory.
+func (s *snapshots) look(ref model.Ref) *model.Account {
+	v, ok := s.m.Load(ref)
+	if !ok {
+		return nil
+	}
+	rec, _ := v.(*view).published()
+	return rec
+}
+
+func (v *view) published() (rec *model.Account, replacing bool) {
+	if v.replacing.Load() {
 		return nil, true
 	}
-	return view.record.Load(), false
+	return v.record.Load(), false
 }
 
 // narrow returns the narrow tokens that the account's actor published last, or nil.
