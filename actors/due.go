@@ -58,7 +58,7 @@ func (s *System) schedulePause(integration string, now time.Time) (pause time.Du
 	switch why := s.admission.SchedulePause(integration, model.WorkRefresh); {
 	case why != nil:
 		return min(max(why.RetryAfter, time.Millisecond), schedule.RecheckEvery) + rand.N(resumeJitter), why.Cause != model.CauseQueued
-	case s.load.Refuses(s.policy.MaxDelay/2, now) != nil: // Callers go first.
+	case !s.load.HasQueue() && s.load.Refuses(s.policy.MaxDelay/2, now) != nil: // Callers go first. If they queue, Room has the share.
 		return admission.LoadWindow, false
 	case s.load.Room() == 0:
 		return admission.FullPause, false

@@ -156,3 +156,30 @@ func TestQueuedCallersAreRefusedInTheEnd(t *testing.T) {
 		r.kept()
 	})
 }
+
+// A long job that wakes many accounts must not make the tokens of the others expire.
+func TestScheduleGoesOnWhileCallersQueue(t *testing.T) {
+	for commit, life := range map[time.Duration]time.Duration{5 * time.Millisecond: 12 * time.Second, 20 * time.Millisecond: time.Minute} {
+		bubble(t, func(t *testing.T, r *rig) {
+			interval := commit * 5 / 4 // A refresh needs two commits.
+			job := r.accounts("demo", int(life/interval), time.Hour)
+			grant, err := r.provider.NewGrant("demo-basic", "user", nil)
+			if err != nil {
+				t.Fatal(err)
+			}
+			other, expires := model.Ref{Tenant: "other", ID: "crm"}, time.Now().Add(life)
+			credential := model.OAuthGrant{AccessToken: grant.AccessToken, RefreshToken: grant.RefreshToken}
+			if _, _, err := r.system.Import(t.Context(), model.Import{Ref: other, Integration: "demo", Credential: credential, ExpiresAt: expires}); err != nil {
+				t.Fatal(err)
+			}
+			r.slowDisk(commit)
+			time.AfterFunc(life, func() {
+				if a, err := r.system.Account(t.Context(), other); err != nil || !a.Credential.ExpiresAt.After(expires) {
+					t.Errorf("commits of %v: the token was not refreshed before it expired: %v", commit, err)
+				}
+			})
+			r.askAtRate(job, interval)
+			r.kept()
+		})
+	}
+}

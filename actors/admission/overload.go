@@ -178,11 +178,11 @@ func (l *Load) Refuses(delay time.Duration, now time.Time) *model.Unavailable {
 
 // Room returns how many more scheduled refreshes may begin now.
 func (l *Load) Room() int {
-	writes := l.maxScheduledWrites()
-	if l.HasQueue() {
-		writes /= queuedCallersDivisor
+	writes, writing := l.maxScheduledWrites(), l.scheduled.Load()+l.outcomes.Load()
+	if l.HasQueue() { // The callers take all other room.
+		return int(max(0, writes/queuedCallersDivisor-writing))
 	}
-	return int(max(0, min(enoughRefreshes-l.waiting.Load(), writes-l.scheduled.Load()-l.outcomes.Load())))
+	return int(max(0, min(enoughRefreshes-l.waiting.Load(), writes-writing)))
 }
 
 // spareRoom is Room for a queue that has both callers and scheduled refreshes. It ends before the node counts as
