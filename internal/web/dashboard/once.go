@@ -21,6 +21,7 @@ const formTimeout = 2 * time.Minute
 var repeatNotices = map[string]string{
 	"done":    "This form was sent before, so nothing was done again.",
 	"shown":   "This form was sent before, so nothing was done again. Its answer is shown only once. If it had a secret, a key or a link that you have not copied, replace that with a new one.",
+	"warned":  "This form was sent before, so nothing was done again. The integration was saved with warnings. To read them, edit it and save it again.",
 	"failed":  "This form was sent before, and ended with an error. It was not tried again. Check the present state before you repeat it.",
 	"unknown": "This form was sent before, so nothing was done again. Its result is not known yet. Check the present state before you repeat it.",
 }
@@ -71,6 +72,8 @@ func (v *visit) settle(claim *batch.FormClaim, failed bool) error {
 		return claim.Release(ctx)
 	case failed:
 		return claim.Finish(ctx, withRepeatNotice(page, "failed"))
+	case len(v.warnings) > 0:
+		return claim.Finish(ctx, withRepeatNotice(page, "warned"))
 	}
 	return claim.Finish(ctx, withRepeatNotice(page, "shown"))
 }

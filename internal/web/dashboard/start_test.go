@@ -76,6 +76,14 @@ func TestSaveAndConnectStopsOnlyForWarnings(t *testing.T) {
 	}
 }
 
+func TestDoubleClickSaysThatThereWereWarnings(t *testing.T) {
+	w := apitest.NewWorld(t)
+	p := w.SignIn(t, apitest.AdminKey)
+	form := []string{"nonce", "n", "provider", "hubspot", "id", "crm", "tenant", "acme", "client_id", "c1", "secret", "s"}
+	p.Post("/ui/start", form...)
+	p.Sees(p.Post("/ui/start", form...).Header().Get("Location"), "saved with warnings")
+}
+
 func TestWarningsAreShownUntilTheyAreFixed(t *testing.T) {
 	w := apitest.NewWorld(t)
 	p := w.SignIn(t, apitest.AdminKey)
