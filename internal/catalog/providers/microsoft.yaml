@@ -1,5 +1,5 @@
 id: microsoft
-name: Microsoft Entra ID, Microsoft 365
+name: Microsoft (Entra ID, Microsoft 365)
 categories: [identity, productivity]
 authorization_url: https://login.microsoftonline.com/{tenant}/oauth2/v2.0/authorize
 token_url: https://login.microsoftonline.com/{tenant}/oauth2/v2.0/token
