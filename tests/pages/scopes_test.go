@@ -19,7 +19,7 @@ func TestALinkSaysWhatItsScopesAllow(t *testing.T) {
 		Scopes:            []string{google + "gmail.readonly", google + "contacts", google + "unheard.of"},
 		ScopeDescriptions: map[string]string{google + "contacts": "Keep your address book in step"},
 	}, nil)
-	for language, described := range map[string]string{"en": "Read email, email settings.", "de": "E-Mails, E-Mail-Einstellungen lesen."} {
+	for language, described := range map[string]string{"en": "Read email and email settings.", "de": "E-Mails und E-Mail-Einstellungen lesen."} {
 		var link wire.Link
 		g.Must(http.MethodPost, "/v1/links", wire.NewLink{Tenant: "acme", Integration: "mail", Language: language}, &link)
 		req, _ := http.NewRequestWithContext(t.Context(), http.MethodGet, link.URL.Reveal(), nil)

@@ -55,6 +55,15 @@ func (t texts) topics(english []string) string {
 	return strings.Join(translated, t.word("between_topics"))
 }
 
+// topicsInSentence is topics with a conjunction before the last one.
+func (t texts) topicsInSentence(english []string) string {
+	last := len(english) - 1
+	if last < 1 {
+		return t.topics(english)
+	}
+	return t.topics(english[:last]) + t.word("before_last_topic") + t.topics(english[last:])
+}
+
 // capitalised returns a text, which must not be empty, with its first letter in upper case.
 func capitalised(text string) string {
 	first, size := utf8.DecodeRuneInString(text)

@@ -94,7 +94,7 @@ func (t texts) statements(scope connect.Scope) []string {
 	var sentences []string
 	isDivisible := true
 	for _, phrase := range scope.Access.Phrases() {
-		sentence := t.word(actionPrefix+phrase.Action, "topics", t.topics(phrase.Topics))
+		sentence := t.word(actionPrefix+phrase.Action, "topics", t.topicsInSentence(phrase.Topics))
 		sentences = append(sentences, capitalised(sentence))
 		isDivisible = isDivisible && phrase.StandsAlone()
 	}

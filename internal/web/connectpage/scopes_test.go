@@ -39,7 +39,7 @@ func TestAScopeIsDescribedInTheReadersLanguage(t *testing.T) {
 		scope        connect.Scope
 		accept, want string
 	}{
-		{connect.Scope{Access: "read email, contacts; send email"}, "en", "Read email, contacts. Send email."},
+		{connect.Scope{Access: "read email, contacts; send email"}, "en", "Read email and contacts. Send email."},
 		{connect.Scope{Access: "read free and busy times; shared"}, "de", "Freie und belegte Zeiten lesen. Das umfasst auch, was andere freigegeben haben."},
 		{connect.Scope{Access: "read files, comments"}, "ja", "ファイル、コメントの閲覧。"},
 		{connect.Scope{Access: "everything", Description: "Keep your {topics} in step"}, "de", "Keep your {topics} in step"},
@@ -131,7 +131,7 @@ func TestAListRepeatsASentenceOnlyIfItIsQualified(t *testing.T) {
 }
 
 func TestPagesSayOnceThatAccessLasts(t *testing.T) {
-	const lasts = "Keep this access while nobody is using the application."
+	const lasts = "Keep this access even while nobody is using the application."
 	for _, c := range []struct {
 		scopes []connect.Scope
 		want   string
