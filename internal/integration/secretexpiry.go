@@ -30,6 +30,14 @@ func (s Spec) SecretExpiresSoon(now time.Time) bool {
 	return !expiry.IsZero() && expiry.Sub(now) <= secretExpiryLead
 }
 
+// expiredSecret warns of a recorded day that has passed.
+func (s Spec) expiredSecret(now time.Time) []string {
+	if expiry := s.SecretExpiry(); expiry.IsZero() || now.Before(expiry) {
+		return nil
+	}
+	return []string{"The client secret is recorded as expired on " + s.ClientSecretExpiresOn + ". Replace the secret, or correct the day."}
+}
+
 func checkSecretExpiry(spec Spec) error {
 	if spec.ClientSecretExpiresOn != "" && spec.SecretExpiry().Unix() <= 0 {
 		return model.Invalid("client_secret_expires_on must be a day such as 2027-06-30")

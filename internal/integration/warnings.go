@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"github.com/grantd/grantd/internal/catalog"
@@ -15,7 +16,7 @@ import (
 func (in *Integration) Warnings() []string {
 	e := &in.Entry
 	hasConsent := !e.ConnectBy.EntersValues() && e.InstallationURL == "" && e.AuthorizationURL+e.Issuer != ""
-	all := slices.Concat(e.SettingWarnings(in.Overrides), in.missingSettings(), in.misspeltScopes())
+	all := slices.Concat(e.SettingWarnings(in.Overrides), in.missingSettings(), in.misspeltScopes(), in.expiredSecret(time.Now()))
 	if !hasConsent {
 		return all
 	}

@@ -58,8 +58,10 @@ type integrationBody struct {
 	// finds the client's public keys; empty: it has none.
 	CallbackURL, KeysURL string
 	MayChange            bool
-	InIncident           bool   // some of its accounts are
-	Secret               string // as the person typed it, if it was refused
+	InIncident           bool // some of its accounts are
+	SecretIsDue          bool // the client secret expires soon, or has expired
+	// Secret and SecretExpiresOn are as the person typed them, if they were refused.
+	Secret, SecretExpiresOn string
 }
 
 // callbackURL is where providers send people back, unless an integration has an address of its
@@ -88,6 +90,7 @@ func (v *visit) integration() error {
 	b.Entry, b.Way = entry, wayOf(in, entry)
 	b.Status, b.Own = v.integrationStatus(b.Way, in, st), ownNamesOf(b.Way, entry)
 	b.InIncident = len(about(st, in.ID, "incident")) > 0
+	b.SecretIsDue, b.SecretExpiresOn = len(about(st, in.ID, "client_secret")) > 0, v.r.PostForm.Get("client_secret_expires_on")
 	if in.ClientKeySet {
 		b.KeysURL = public + "/v1/integrations/" + url.PathEscape(in.ID) + "/jwks.json"
 	}
@@ -101,7 +104,9 @@ func (v *visit) rotateSecret() error {
 		v.fault(fields["client_secret"], "Enter the new secret.")
 		return v.integration()
 	}
-	return v.changeIntegration("secret", func(n *wire.NewIntegration) { n.ClientSecret = wire.Secret(secret) })
+	return v.changeIntegration("secret", func(n *wire.NewIntegration) {
+		n.ClientSecret, n.ClientSecretExpiresOn = wire.Secret(secret), v.r.PostForm.Get("client_secret_expires_on")
+	})
 }
 
 // changeBranding answers POST /ui/integrations/{id}/branding: how customers see the product.

@@ -169,6 +169,26 @@ func TestSetUpRecordsWhenTheSecretExpires(t *testing.T) {
 	}
 }
 
+func TestANewSecretGetsItsOwnExpiry(t *testing.T) {
+	w := apitest.NewWorld(t)
+	p := w.SignIn(t, apitest.AdminKey)
+	const page = "/ui/integrations/code"
+	saved := p.Post("/ui/start", "provider", "github", "id", "code", "tenant", "acme", "client_id", "c1", "secret", "s", "client_secret_expires_on", "2020-01-01")
+	if got := noticesOn(saved.Body.String(), warningNotice); !strings.Contains(got, "expired on 2020-01-01") {
+		t.Errorf("a day in the past gets the warnings %q", got)
+	}
+	p.Sees(page, "expiry on 2020-01-01")
+
+	refused := p.Post(page+"/secret", "secret", "s2", "client_secret_expires_on", "30.6.2099").Body.String()
+	if !strings.Contains(refused, `value="30.6.2099"`) || !strings.Contains(refused, "Write a day such as") {
+		t.Errorf("a mistyped day gives %s", refused)
+	}
+	p.Post(page+"/secret", "secret", "s2", "client_secret_expires_on", "2099-06-30")
+	p.Sees(page, "expiry on 2099-06-30")
+	p.Post(page+"/secret", "secret", "s3")
+	p.SeesNot(page, "expiry on")
+}
+
 // TestEveryProviderCanBeSetUp with the fields that its form has, so that a link can be made.
 func TestEveryProviderCanBeSetUp(t *testing.T) {
 	w := apitest.NewWorld(t)
