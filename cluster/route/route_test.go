@@ -32,6 +32,8 @@ type node struct {
 	act func(ctx context.Context, what string) error
 	// copy: its replica has the shard and a valid token.
 	copy bool
+	// silent: its replica never answers a request for a token.
+	silent bool
 	// missing: its replica does not know the account.
 	missing bool
 	list    []model.AccountView
@@ -177,6 +179,9 @@ func (n *node) ReplicaToken(ctx context.Context, _ model.Ref, _ time.Duration) (
 	n.mu.Lock()
 	n.asked = append(n.asked, "replica token")
 	n.mu.Unlock()
+	if n.silent {
+		return model.Token{}, hangs(ctx, "")
+	}
 	if n.down != nil || !n.copy {
 		return model.Token{}, cmp.Or(n.down, model.ErrNotOwner)
 	}

@@ -3,7 +3,6 @@ package route
 import (
 	"context"
 	"errors"
-	"sync"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
@@ -51,31 +50,40 @@ func (r *Router) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 func (r *Router) forwardToken(ctx context.Context, shard int, ref model.Ref, minTTL time.Duration) (model.Token, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	var fromReplica model.Token
-	askReplicas := sync.OnceValue(func() (found bool) {
-		if fromReplica, found = r.replicaToken(ctx, shard, ref, minTTL); found {
+	replicasAsked := make(chan struct{})
+	askReplicas := func() {
+		defer close(replicasAsked)
+		if t, found := r.replicaToken(ctx, shard, ref, minTTL); found {
+			fromReplica = t
 			cancel(errReach)
 		}
-		return found
-	})
-	slow := time.AfterFunc(r.cfg.Reach, func() { askReplicas() })
+	}
+	slow := time.AfterFunc(r.cfg.Reach, askReplicas)
 	defer func() {
 		cancel(nil)
 		if !slow.Stop() {
-			askReplicas() // waits for the timer's call
+			<-replicasAsked
 		}
 	}()
 
 	q := r.tokenRequest(shard, ref, minTTL)
 	t, err := ask(ctx, r, q)
-	if isUnreached(err) && ctx.Err() == nil && !askReplicas() && q.impatient {
+	if !isUnreached(err) {
+		return t, err
+	}
+	if slow.Stop() {
+		askReplicas()
+	}
+	<-replicasAsked
+	if ctx.Err() == nil && q.impatient {
 		q.impatient = false
-		t, err = ask(ctx, r, q)
+		return ask(ctx, r, q)
 	}
-	if isUnreached(err) && context.Cause(ctx) == errReach {
-		r.counters.Replica.Add(1)
-		return fromReplica, nil
+	if context.Cause(ctx) != errReach {
+		return t, err
 	}
-	return t, err
+	r.counters.Replica.Add(1)
+	return fromReplica, nil
 }
 
 // tokenRequest returns the request for the owner.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/grantd/grantd/cluster/route"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/wire/exchange"
 )
 
 // withoutLease is a replica that has no read lease, and in which the token of crm has expired.
@@ -59,6 +60,26 @@ func TestAReplicaThatIsBehindStillAsksTheOthers(t *testing.T) {
 				begun := time.Now()
 				token, err := followerOf(r, ledByN2).Token(t.Context(), crm, 0)
 				if err != nil || !token.Replica || time.Since(begun) != c.after {
+					t.Errorf("after %v: %+v, %v", time.Since(begun), token, err)
+				}
+			})
+		})
+	}
+}
+
+func TestTheLeaderCanAnswerWhileAReplicaIsSilent(t *testing.T) {
+	for name, first := range map[string]error{"with a token": nil, "after it has lost a request": exchange.ErrLost} {
+		t.Run(name, func(t *testing.T) {
+			inRig(t, func(t *testing.T, r *rig) {
+				r.n3.silent = true
+				r.n2.act = func(context.Context, string) error {
+					r.n2.become(owns)
+					time.Sleep(1500 * time.Millisecond)
+					return first
+				}
+				begun := time.Now()
+				token, err := r.Token(t.Context(), crm, 0)
+				if err != nil || token.Replica || time.Since(begun) > 2*time.Second {
 					t.Errorf("after %v: %+v, %v", time.Since(begun), token, err)
 				}
 			})
