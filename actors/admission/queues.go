@@ -73,7 +73,7 @@ func (l *lane) queueForCaller(p *Permit, now time.Time) {
 
 // isSchedulesTurn reports whether urgent calls leave the next place to a scheduled one. A job that wakes accounts or
 // forces refreshes could use up a provider's limit for hours, while the tokens of all other accounts expire. Without
-// such a limit, callers wait for the node, where the schedule has its share; see [Load.Room].
+// such a limit, callers go first here, and the schedule has only its share of the node's writes; see [Load.Room].
 func (l *lane) isSchedulesTurn(now time.Time) bool {
 	p := l.next(&l.scheduled, now)
 	return p != nil && l.providerHasLimits() && p.isOverdue(now) && l.sinceCaller < overduePerCaller
