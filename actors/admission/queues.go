@@ -17,12 +17,17 @@ type queues struct {
 	owed, urgent, scheduled queue
 	// sinceCaller is how many other calls have left their queue since an urgent one did.
 	sinceCaller int
-	catchUp     schedule.CatchUp
+	// sinceScheduled is how many urgent calls that were not owed have had a place since a scheduled one did.
+	sinceScheduled int
+	catchUp        schedule.CatchUp
 }
 
 const (
-	// overduePerCaller is how many scheduled calls may go before one caller.
+	// overduePerCaller is how many scheduled calls may go before one caller if the provider has limits.
 	overduePerCaller = 3
+	// callersPerOverdue is how many callers may go before one scheduled call if it has none. Callers who queue for
+	// long are then refused, so they get the larger share.
+	callersPerOverdue = 3
 	// minBacklogDelay is how late a refresh must be to count as a part of a backlog.
 	minBacklogDelay = 500 * time.Millisecond
 )
@@ -31,7 +36,10 @@ const (
 func (l *lane) fillPlaces(now time.Time) {
 	for begun := 0; l.free() > 0; begun++ {
 		q, p := &l.owed, l.next(&l.owed, now)
-		if p == nil && !l.isSchedulesTurn(now) {
+		if p == nil && l.isSchedulesTurn(now) {
+			q, p = &l.scheduled, l.nextScheduled(begun, now)
+		}
+		if p == nil {
 			q, p = &l.urgent, l.next(&l.urgent, now)
 		}
 		if p == nil {
@@ -41,9 +49,20 @@ func (l *lane) fillPlaces(now time.Time) {
 			return
 		}
 		q.remove(p)
-		l.sinceCaller++
-		if q == &l.urgent {
-			l.sinceCaller = 0
+		l.countTurn(q, p, now)
+	}
+}
+
+// countTurn notes which queue's call has got a place.
+func (l *lane) countTurn(q *queue, p *Permit, now time.Time) {
+	l.sinceCaller++
+	switch {
+	case q == &l.scheduled:
+		l.sinceScheduled = 0
+	case q == &l.urgent:
+		l.sinceCaller = 0
+		if !p.isOwed(now) {
+			l.sinceScheduled++
 		}
 	}
 }
@@ -59,12 +78,10 @@ func (l *lane) waitsForNode(begun int) bool {
 	return true
 }
 
-// queueForCaller queues a call for which a caller waits. The call is owed if the schedule should have refreshed the
-// account by now, and then goes before the jobs that queue for a provider's limit.
+// queueForCaller queues a call for which a caller waits. An owed call goes before the jobs that queue for a
+// provider's limit.
 func (l *lane) queueForCaller(p *Permit, now time.Time) {
-	a := p.request.Account
-	keptFresh := !a.Schedule.Resting && a.Credential.ExpiresAt.After(a.CreatedAt) // It was not imported with an expired token.
-	if l.providerHasLimits() && keptFresh && (a.Schedule.Failures > 0 || !a.Schedule.NextRefreshAt.After(now)) {
+	if l.providerHasLimits() && p.isOwed(now) {
 		l.owed.push(p)
 	} else {
 		l.urgent.push(p)
@@ -72,11 +89,15 @@ func (l *lane) queueForCaller(p *Permit, now time.Time) {
 }
 
 // isSchedulesTurn reports whether urgent calls leave the next place to a scheduled one. A job that wakes accounts or
-// forces refreshes could use up a provider's limit for hours, while the tokens of all other accounts expire. Without
-// such a limit, callers go first here, and the schedule has only its share of the node's writes; see [Load.Room].
+// forces refreshes could take all places for hours, while the tokens of all other accounts expire.
 func (l *lane) isSchedulesTurn(now time.Time) bool {
-	p := l.next(&l.scheduled, now)
-	return p != nil && l.providerHasLimits() && p.isOverdue(now) && l.sinceCaller < overduePerCaller
+	if p := l.next(&l.scheduled, now); p == nil || !p.isOverdue(now) {
+		return false
+	}
+	if l.providerHasLimits() {
+		return l.sinceCaller < overduePerCaller
+	}
+	return l.sinceScheduled >= callersPerOverdue
 }
 
 // nextScheduled returns the scheduled call that may begin after so many others have just done so, or nil. When a
@@ -101,6 +122,13 @@ func (l *lane) nextScheduled(begun int, now time.Time) *Permit {
 func (l *lane) keepsPace(p *Permit, now time.Time) bool {
 	slack := func(model.Ref) time.Duration { return schedule.Slack(p.request.Account) }
 	return !p.isOverdue(now) || l.catchUp.Wait(model.Due{At: p.due()}, now, slack) == 0
+}
+
+// isOwed reports whether the schedule should have refreshed a caller's account by now.
+func (p *Permit) isOwed(now time.Time) bool {
+	a := p.request.Account
+	keptFresh := !a.Schedule.Resting && a.Credential.ExpiresAt.After(a.CreatedAt) // It was not imported with an expired token.
+	return keptFresh && (a.Schedule.Failures > 0 || !a.Schedule.NextRefreshAt.After(now))
 }
 
 func (p *Permit) isOverdue(now time.Time) bool { return now.Sub(p.due()) >= minBacklogDelay }

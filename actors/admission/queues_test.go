@@ -31,9 +31,9 @@ func finish(all []*refresh) (count int) {
 	return count
 }
 
-func TestCallersAndTheScheduleShareAProvidersLimit(t *testing.T) {
+func TestCallersAndTheScheduleShareThePlaces(t *testing.T) {
 	const places, s = 100, time.Second
-	for _, limits := range []string{`{"concurrency": 1}`, `{"requests_per_second": 250}`} {
+	for limits, share := range map[string]int{`{"concurrency": 1}`: 75, `{"requests_per_second": 250}`: 75, "": 25} {
 		for name, c := range map[string]struct {
 			late, left time.Duration // of the scheduled refreshes
 			callerLeft time.Duration
@@ -43,15 +43,19 @@ func TestCallersAndTheScheduleShareAProvidersLimit(t *testing.T) {
 			want       int  // of the places, for the schedule
 		}{
 			"the schedule is on time":          {left: 120 * s, resting: true},
-			"a job wakes accounts":             {late: s, left: 100 * s, resting: true, want: 75},
-			"a job forces refreshes":           {late: s, left: 100 * s, callerLeft: time.Hour, want: 75},
-			"tokens have expired beside a job": {late: time.Hour, left: -s, resting: true, want: 75},
+			"a job wakes accounts":             {late: s, left: 100 * s, resting: true, want: share},
+			"a job forces refreshes":           {late: s, left: 100 * s, callerLeft: time.Hour, want: share},
+			"tokens have expired beside a job": {late: time.Hour, left: -s, resting: true, want: share},
 			"callers after an outage":          {late: time.Hour, left: -s, callerDue: true},
 			"callers cut a back-off short":     {late: s, left: 100 * s, failures: 1},
-			"a job follows an import":          {late: s, left: 100 * s, want: 75},
+			"a job follows an import":          {late: s, left: 100 * s, want: share},
 		} {
 			onNode(t, func(t *testing.T, n *node) {
-				n.limit(limits)
+				if limits == "" {
+					n.controller.Policy.Concurrency = 1
+				} else {
+					n.limit(limits)
+				}
 				first := n.enter(client("a"), requested)
 				var callers, refreshes []*refresh
 				for range places {
@@ -77,6 +81,28 @@ func TestCallersAndTheScheduleShareAProvidersLimit(t *testing.T) {
 			})
 		}
 	}
+}
+
+func TestAJobGetsThePlacesThatTheScheduleCannotUse(t *testing.T) {
+	onNode(t, func(t *testing.T, n *node) {
+		n.controller.Policy.Concurrency = 1
+		first := n.enter(client("a"), requested)
+		late := n.enter(overdue("a", time.Second, time.Minute), scheduled)
+		var job []*refresh
+		for range 10 {
+			job = append(job, n.enter(overdue("a", -time.Hour, 2*time.Hour), requested))
+		}
+		for load := n.controller.Load; load.Room() > 0; {
+			load.CommitOutcome()
+		}
+		first.end(succeeded)
+		for i, call := range job {
+			if hasPlace(late) || !hasPlace(call) {
+				t.Fatalf("call %d of the job waits for a refresh for which the node has no room", i)
+			}
+			call.end(succeeded)
+		}
+	})
 }
 
 func TestQueueOfAStalledProviderIsPacedOnlyWhereThatDoesNoHarm(t *testing.T) {
