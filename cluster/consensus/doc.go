@@ -34,6 +34,7 @@
 //   - readlease.go lets a follower answer reads. readgrants.go makes a write wait for such followers, and
 //     succession.go makes a new leader wait for the leases of its predecessor.
 //   - promises.go and recover.go keep a node with a restored disk from voting until it has caught up.
+//   - newvoters.go lets a replica vote for a member that it has not heard of yet.
 //   - idle.go lets groups without work become idle.
 //   - retention.go and earlytrim.go decide how long logs are kept, and snapshots.go how many snapshots are sent at once.
 //

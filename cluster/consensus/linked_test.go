@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"net"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -45,7 +46,7 @@ func newLinkedCluster(t *testing.T, shards int, older string, names ...string) *
 	return c
 }
 
-// join runs a node and its groups.
+// join runs a node and its groups, which it founds with the other voters or joins.
 func (c *linkedCluster) join(name string) {
 	c.t.Helper()
 	port := c.openPort(name)
@@ -60,7 +61,11 @@ func (c *linkedCluster) join(name string) {
 	}
 	n := startNode(c.t, c.disks[name].FS(), cfg)
 	c.ports[name], c.nodes[name] = port, n
-	if err := n.host.openAll(Start{Voters: c.voters}); err != nil {
+	start := Start{Join: true}
+	if slices.Contains(c.voters, name) {
+		start = Start{Voters: c.voters}
+	}
+	if err := n.host.openAll(start); err != nil {
 		c.t.Fatal(err)
 	}
 }
@@ -142,7 +147,6 @@ func (c *linkedCluster) watch(d time.Duration) (messages, wakeUps int) {
 
 // linkTransport is what this package uses of a transport of package link.
 type linkTransport interface {
-	asking
 	answering
 	guarded
 	idling

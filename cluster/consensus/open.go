@@ -170,6 +170,7 @@ func (h *Host) startRaft(g *Group, log *storage.Log) error {
 			if err := g.succession.take(cmd); err != nil {
 				return err
 			}
+			g.beats.admitNewVoter(cmd)
 			return g.promises.take(cmd)
 		})
 	}

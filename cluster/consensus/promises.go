@@ -187,7 +187,8 @@ func (h *Host) VoteAfter(group uint16, term uint64) {
 	h.voting.since[group] = max(h.voting.since[group], term)
 }
 
-// guarded is a transport that asks whether a call of another node may be answered.
+// guarded is a transport that asks whether a call of another node may be answered. fn may change the call.
 type guarded interface {
+	asking
 	OnCall(fn func(cmd any) error)
 }

@@ -206,7 +206,7 @@ func (t *transport) OnAnswer(fn func(node string, term uint64, sent time.Time, f
 func (t *transport) OnStored(fn func(node string, term, index uint64)) { t.stored.Store(&fn) }
 
 // OnCall sets a function that decides whether raft may answer a call of another node.
-// Its error becomes the answer. A new fn replaces the old one.
+// It may change the call, and its error becomes the answer. A new fn replaces the old one.
 func (t *transport) OnCall(fn func(cmd any) error) { t.judge.Store(&fn) }
 
 // heard reports an answer to the functions of OnAnswer and OnStored.
