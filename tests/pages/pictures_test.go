@@ -60,9 +60,10 @@ func TestPicturesOfTheManual(t *testing.T) {
 	for _, flaw := range seen.Flaws {
 		t.Error(flaw)
 	}
-	for file := range pages {
-		if !strings.Contains(seen.Texts[file], companyName(0)) {
-			t.Errorf("%s does not show the customer whose grant was revoked:\n%s", file, seen.Texts[file])
+	subjects := map[string]string{"dashboard.png": "xero accounts need reauth", "account.png": companyName(0), "tenant.png": companyName(0)}
+	for file, subject := range subjects {
+		if !strings.Contains(seen.Texts[file], subject) {
+			t.Errorf("%s does not show %q:\n%s", file, subject, seen.Texts[file])
 		}
 	}
 }
