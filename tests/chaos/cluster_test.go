@@ -130,8 +130,9 @@ func (c *cluster) configuration(n *node) string {
 // dataDir returns the folder with everything that the node stores.
 func (n *node) dataDir() string { return filepath.Join(n.Dir, "data") }
 
-// smallDisk is the size of a disk that can be filled.
-const smallDisk = "size=200m"
+// smallDisk is the size of a disk that can be filled. It must not fill up by itself: Pebble reserves 35 MiB for
+// each write-ahead log, and begins up to eight of them while its first memtables grow.
+const smallDisk = "size=400m"
 
 // mountSmall mounts a small file system in memory.
 func mountSmall(t *testing.T, dir, name string) {
