@@ -37,7 +37,8 @@ func (sh *shard) refreshTasks() schedule.Tasks {
 			arrived := sys.load.TrackMessage(true)
 			sh.signal(e.Ref, func(a *account) {
 				arrived()
-				if a.job != nil && a.rec.Claim != nil { // Its outcome moves the entry.
+				// The outcome of such a job moves the entry. A retry that a caller has begun can wait long for its permit.
+				if a.job != nil && (a.rec.Claim != nil || waitsForRetryTurn(a.rec)) {
 					a.endTask(nil)
 					return
 				}
@@ -94,6 +95,9 @@ func (a *account) doNext() (goesOn bool, err error) {
 		a.resolveClaim()
 		return false, nil
 	case task.Work == model.WorkRefresh && (a.job != nil || !task.At.After(p.Now)):
+		if wait := a.retryPostponement(); wait > 0 {
+			return false, a.reschedule(p.Now.Add(wait))
+		}
 		return true, a.begin(health.Urgency{})
 	case task.At.After(p.Now):
 		return false, a.reschedule(task.At)

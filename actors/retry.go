@@ -51,12 +51,24 @@ func (a *account) scheduleRetry(why incident.Cause) error {
 	return a.commit(d)
 }
 
+// waitsForRetryTurn reports whether the time of a retry is only its turn, and not a back-off or the end of a claim.
+func waitsForRetryTurn(rec *model.Account) bool {
+	return rec.AwaitsRetry() && rec.Schedule.Failures == 1 && rec.Claim == nil // The one failure is the refusal.
+}
+
+// retryPostponement returns how much later a retry that is due has to begin, or 0.
+func (a *account) retryPostponement() time.Duration {
+	if !waitsForRetryTurn(a.rec) {
+		return 0
+	}
+	return a.sys.admission.PostponeRetry(a.integration(), a.rec)
+}
+
 // hurryRetry lets a refused account go before the others. It causes no further retry, and shortens no back-off.
 func (a *account) hurryRetry() {
 	rec, now := a.rec, time.Now().UTC()
 	a.sys.incidents.Asked(a.integration(), rec)
-	waitsForTurn := rec.AwaitsRetry() && rec.Schedule.Failures == 1 && rec.Claim == nil // The one failure is the refusal.
-	if waitsForTurn && rec.Schedule.NextRefreshAt.After(now) && a.reschedule(now) != nil {
+	if waitsForRetryTurn(rec) && rec.Schedule.NextRefreshAt.After(now) && a.reschedule(now) != nil {
 		_ = a.ensure()
 		return
 	}

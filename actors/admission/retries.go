@@ -13,7 +13,8 @@ import (
 
 // When an incident recovers, all its accounts get a retry, and a crash loses each rotating token that is in flight.
 // So those retries pass through a small window. Their entries in the schedule are spread to the window's pace,
-// because a backlog there would delay the refreshes of the accounts that work.
+// because a backlog there would delay the refreshes of the accounts that work. A retry that finds the window behind
+// that plan gets a new turn.
 
 const (
 	// The window has minRetryWindow places, or one for every accountsPerPlace of the integration's accounts.
@@ -24,6 +25,10 @@ const (
 	// The pace assumes that a call takes as long as the last ones did, within these bounds.
 	minCallTime = 20 * time.Millisecond
 	maxCallTime = 3 * time.Second
+	// waitingShare is which part of a shard's scheduled refreshes may be retries that wait for the window.
+	waitingShare = 4
+	// minPostponement keeps the last retries from being planned again and again while the window is slow.
+	minPostponement = time.Second
 )
 
 // retries is a lane's window. The lane's lock guards it.
@@ -65,6 +70,18 @@ func (c *Controller) ReserveRetry(in *integration.Integration, a *model.Account)
 		l.do(func(time.Time) { r.accounts = accounts })
 	}
 	return wait
+}
+
+// PostponeRetry gives a retry that is due a new turn if enough others wait for the window, because it would
+// keep its place in the shard's schedule meanwhile. It returns 0 if the retry should begin. It may read from the disk.
+func (c *Controller) PostponeRetry(in *integration.Integration, a *model.Account) (wait time.Duration) {
+	l := c.lane(in.ID, model.WorkRefresh)
+	waiting := 0
+	l.do(func(time.Time) { waiting = l.retries.asked.length + l.retries.waiting.length })
+	if !risksGrant(in, a) || waiting < max(1, c.Policy.ShardConcurrency/waitingShare) {
+		return 0
+	}
+	return max(c.ReserveRetry(in, a), minPostponement)
 }
 
 // admit lets a request that may be sent ask for a place, unless it has to wait for the window.

@@ -43,6 +43,27 @@ func TestFewRotatingTokensAreRetriedAtATime(t *testing.T) {
 	}
 }
 
+func TestRetryIsPostponedOnlyIfManyWaitForTheWindow(t *testing.T) {
+	onNode(t, func(t *testing.T, n *node) {
+		n.warm()
+		const window, mayWait = 4, 16
+		for i := range window + mayWait {
+			if got := n.controller.PostponeRetry(n.crm(), refusedAccount(i)); got != 0 {
+				t.Errorf("retry %d is postponed by %v", i, got)
+			}
+			n.enter(refusedAccount(i), scheduled)
+		}
+		if got := n.controller.PostponeRetry(n.crm(), refusedAccount(100)); got < time.Second {
+			t.Errorf("one retry too many is postponed by %v", got)
+		}
+		harmless := refusedAccount(101)
+		harmless.Kind, harmless.Credential.RefreshToken = model.KindClientCredentials, nil
+		if got := n.controller.PostponeRetry(n.crm(), harmless); got != 0 {
+			t.Errorf("a retry that does not need the window is postponed by %v", got)
+		}
+	})
+}
+
 func TestRetriesArePlannedAtThePaceOfTheWindow(t *testing.T) {
 	onNode(t, func(t *testing.T, n *node) {
 		probe := n.enter(refusedAccount(0), scheduled)
