@@ -61,6 +61,7 @@ func echo(w http.ResponseWriter, r *http.Request) {
 func newErasureRig(t *testing.T, keepAudit time.Duration, nodes ...string) *erasureRig {
 	c := nodetest.New(t, nodetest.Options{
 		Expect: len(nodes), Shards: 2, Webhooks: handlerTransport{http.HandlerFunc(echo)}, Deliveries: webhook.Policy{GiveUpAfter: 10 * time.Second},
+		RareHeartbeats: true,
 	})
 	r := &erasureRig{application: application{t, c}, keepAudit: keepAudit, alone: len(nodes) == 1}
 	r.open(nodes...)

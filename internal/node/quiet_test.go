@@ -57,7 +57,7 @@ func TestPractisedRestoreAsksProvidersNothing(t *testing.T) {
 	const accounts = 12
 	synctest.Test(t, func(t *testing.T) {
 		kek := nodetest.KEK(t)
-		c := start(t, nodetest.Options{Shards: 1, KEK: func() *envelope.KEK { return kek }})
+		c := start(t, nodetest.Options{Shards: 1, RareHeartbeats: true, KEK: func() *envelope.KEK { return kek }})
 		c.Fill(t.Context(), "n1", accounts)
 		if _, _, err := c.Core("n1").Registry.Webhooks.PutWebhook(t.Context(), "hook", webhooks.Spec{URL: "https://receiver.test/", Events: []string{delivery.AllEvents}, Enabled: true}, model.Secret{}, model.NewSecret("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw")); err != nil {
 			t.Fatal(err)

@@ -167,7 +167,7 @@ func TestClusterComesBackFromTheNodeThatIsLeft(t *testing.T) {
 	const accounts = 8
 	synctest.Test(t, func(t *testing.T) {
 		kek := nodetest.KEK(t)
-		c := start(t, nodetest.Options{Shards: 2, KEK: func() *envelope.KEK { return kek }})
+		c := start(t, nodetest.Options{Shards: 2, RareHeartbeats: true, KEK: func() *envelope.KEK { return kek }})
 		c.Fill(t.Context(), "n1", accounts)
 		time.Sleep(time.Minute) // the last node hears of everything
 		for _, name := range c.Names() {

@@ -17,7 +17,7 @@ func TestGrantsAreRevokedThoughTheirIntegrationWasDeleted(t *testing.T) {
 	t.Parallel()
 	long(t)
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
+		c := start(t, nodetest.Options{RareHeartbeats: true})
 		at := c.Core("n2").Registry
 		putAnother := func() {
 			spec := nodetest.Spec()

@@ -183,6 +183,7 @@ func TestEverySecretOpensAfterItsKeyWasReplaced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := start(t, nodetest.Options{
 			Provider: strict.Options{Issuer: idp, AccessTTL: 3 * time.Hour}, Rotation: rotation.Policy{Settle: 2 * time.Minute, HeldFor: 30 * time.Minute},
+			RareHeartbeats: true,
 		})
 		s := putEverySecret(t, c)
 		tenants := []string{nodetest.Tenant, "globex", "initech", model.SystemTenant}
@@ -232,6 +233,7 @@ func TestAnOldKeyIsKeptForANodeThatIsAway(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := start(t, nodetest.Options{
 			Provider: strict.Options{AccessTTL: 24 * time.Hour}, Policy: actors.Policy{UncertainHold: 12 * time.Hour}, Rotation: rotation.Policy{Settle: 2 * time.Minute},
+			RareHeartbeats: true,
 		})
 		c.Fill(t.Context(), "n1", 1)
 		ref := nodetest.Ref(0)

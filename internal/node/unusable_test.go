@@ -44,7 +44,7 @@ func TestOnlyAnAccountsOwnFailuresMakeItUnusable(t *testing.T) {
 			}
 			_, _ = io.WriteString(w, "{}")
 		})
-		cluster := nodetest.New(t, nodetest.Options{Expect: 2, Shards: 2})
+		cluster := nodetest.New(t, nodetest.Options{Expect: 2, Shards: 2, RareHeartbeats: true})
 		cluster.Start("n1", "n2")
 		r.must(cluster.Core("n1").Registry.Keys.EnsureAdmin(t.Context(), model.NewSecret(backendKey), wire.Permissions()))
 		var nodes []*client.Client

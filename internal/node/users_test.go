@@ -9,6 +9,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -62,8 +63,18 @@ func (a application) must(err error) {
 	}
 }
 
+// wholeAPIs has the HTTP API of each core that a running test has called. Making one takes milliseconds.
+var wholeAPIs sync.Map
+
 func (a application) http(at string) *http.Client {
-	return &http.Client{Transport: handlerTransport{node.WholeAPI(a.c.Core(at), nil)}}
+	core := a.c.Core(at)
+	api, known := wholeAPIs.Load(core)
+	if !known {
+		api = node.WholeAPI(core, nil)
+		wholeAPIs.Store(core, api)
+		a.t.Cleanup(func() { wholeAPIs.Delete(core) })
+	}
+	return &http.Client{Transport: handlerTransport{api.(http.Handler)}}
 }
 
 func (a application) api(at string, key wire.Secret) *client.Client {
