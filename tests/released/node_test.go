@@ -49,7 +49,8 @@ func open(t *testing.T, l *List, data string) *opened {
 func (o *opened) prepare() {
 	o.dir, o.addrs = o.t.TempDir(), Addresses(3*len(o.l.Nodes))
 	for _, name := range o.l.Nodes {
-		o.nodes = append(o.nodes, process.NewGrantd(o.t, name, "GRANTD_AUDIT_KEEP=87600h")) // the data may be years old
+		// The data may be years old, and no load balancer has to notice a stop.
+		o.nodes = append(o.nodes, process.NewGrantd(o.t, name, "GRANTD_AUDIT_KEEP=87600h", "GRANTD_HTTP_DRAIN=0s"))
 	}
 }
 

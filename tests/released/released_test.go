@@ -44,7 +44,6 @@ func TestReleasedDataOpensWhole(t *testing.T) {
 			o.stop()
 			o.start()
 			o.sameTokens(out)
-			o.stop()
 		})
 	}
 	if found < 2 {
