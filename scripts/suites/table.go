@@ -35,7 +35,7 @@ var suites = []*suite{
 			"internal/node:TestNodesOnRealSockets", "internal/node:TestOneCopyOfASingleNodeGoesOn", "internal/node:TestTheClockOfTheBucketIsBehind",
 			"internal/node:TestANodeNeverLosesAgainstItsOwnMark", "internal/node:TestNodesWithOnePrefixLeaveEachOtherAlone",
 			"internal/node:TestTheLaterOfTwoTakeoversWins", "internal/node:TestAnOldAdminKeyFileBringsNoOldKeyBack",
-			"storage", "internal/cli", "...",
+			"tests/quirks", "storage", "internal/cli", "internal/catalog", "...",
 		},
 	},
 	{
