@@ -164,13 +164,17 @@ func expiryIsWarnedOf(t *testing.T, spoil func(*files)) {
 	})
 }
 
-// traffic makes calls without a pause, by raft and by RPC, over old and new connections, until
-// it is stopped. Every call must succeed.
+// traffic makes calls by raft and by RPC, over old and new connections, until it is stopped.
+// Every call must succeed. calls waits for a number of calls of each kind.
 func traffic(t *testing.T, from, to *testPort, a *transport) (calls func(int), stop func()) {
 	var wg sync.WaitGroup
-	end, done := make(chan struct{}), make(chan struct{}, 1000)
+	end := make(chan struct{})
+	var callers []chan struct{} // Unbuffered, so that no call outlasts two steps of a test.
 	repeat := func(call func() error) {
+		done := make(chan struct{})
+		callers = append(callers, done)
 		wg.Go(func() {
+			defer close(done)
 			for {
 				if err := call(); err != nil {
 					t.Error(err)
@@ -203,7 +207,9 @@ func traffic(t *testing.T, from, to *testPort, a *transport) (calls func(int), s
 	})
 	calls = func(n int) {
 		for range n {
-			<-done
+			for _, done := range callers {
+				<-done
+			}
 		}
 	}
 	return calls, func() { close(end); wg.Wait(); _ = lasting.Close() }
@@ -252,7 +258,7 @@ func TestCertificatesAndAuthorityAreExchangedUnderTraffic(t *testing.T) {
 			calls(1)
 		}
 		steps++
-		calls(50)
+		calls(10)
 	}
 	bundled := func(p *testPort) {
 		pem := p.files.now
