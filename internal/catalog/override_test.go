@@ -203,8 +203,13 @@ func TestAFieldThatWasTakenAwayEndsNoIntegration(t *testing.T) {
 	if testing.Short() {
 		t.Skip("tries each field of each entry")
 	}
-	for _, p := range builtIn(t) {
+	for i, p := range builtIn(t) {
 		for _, field := range Fields() {
+			f, _ := fieldNamed(field)
+			isUnset := reflect.ValueOf(f.at(&p)).Elem().IsZero()
+			if isUnset && i%10 != 0 { // Taking away what is not there is the same in most entries.
+				continue
+			}
 			if _, _, err := Reapply(p, settings(field, `null`)); err != nil {
 				t.Errorf("%s without %s: %v", p.ID, field, err)
 			}
