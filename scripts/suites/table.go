@@ -44,7 +44,8 @@ var suites = []*suite{
 		tests: []pattern{"tests/sim", "internal/node", "actors", "internal/connect/exchange", "cluster/consensus", "cluster/placement"},
 	},
 	{
-		name: "smoke", about: "the real program: the README, kills, three nodes, released data, recorded products", goAlone: true, flags: fourAtATime,
+		name: "smoke", about: "the real program: the README, kills, three nodes, released data, recorded products", goAlone: true,
+		flags: []string{"-p=3", "-parallel=4"},
 		tests: []pattern{
 			"tests/kill:TestKilledNodeKeepsItsPromises", "tests/kill:TestSearchFindsEverySecretWhereverItStands",
 			"tests/released:Test*ReleasedData*", "tests/released:TestReleasedInterfaceIsStillThere", "tests/released:TestWhatTheNewestReleaseLacksIsGated",
