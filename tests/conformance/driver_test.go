@@ -10,6 +10,8 @@ import (
 	"net/url"
 	"strings"
 	"sync"
+
+	"github.com/grantd/grantd/internal/web/duplex"
 )
 
 // scenario plays the operator, the person and the agent who make the node use one server of the suite.
@@ -72,7 +74,8 @@ func (s *scenario) playTools(server string) error {
 		return err
 	}
 	forward := &httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) { r.Out.URL, r.Out.Host = target, target.Host }}
-	if err := s.connectOpen(s.id, forward); err != nil {
+	streaming := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { forward.ServeHTTP(duplex.Wrap(w, r)) })
+	if err := s.connectOpen(s.id, streaming); err != nil {
 		return err
 	}
 	return s.useTools()

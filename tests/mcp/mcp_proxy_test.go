@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/internal/web/duplex"
 	"github.com/grantd/grantd/tests/authserver"
 	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/tests/rig"
@@ -39,7 +40,7 @@ type mcpGate struct {
 
 func startMCPGate(t *testing.T) *mcpGate {
 	g := &mcpGate{asked: map[string]bool{}, tokens: map[string]bool{}}
-	g.Server = httptest.NewServer(&httputil.ReverseProxy{
+	forward := &httputil.ReverseProxy{
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.SetURL(g.server.Load())
 			r.Out.Host = r.In.Host
@@ -48,7 +49,11 @@ func startMCPGate(t *testing.T) *mcpGate {
 			}
 		},
 		ErrorLog: log.New(io.Discard, "", 0), // clients leave their streams
-	})
+	}
+	// Without duplex, net/http sometimes cuts off a stream that begins before it has seen the end of the request.
+	g.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		forward.ServeHTTP(duplex.Wrap(w, r))
+	}))
 	t.Cleanup(g.Close)
 	return g
 }
