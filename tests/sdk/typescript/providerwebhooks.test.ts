@@ -55,7 +55,7 @@ describe("the vendors' signatures", () => {
       const headers = { [header]: signature, 'X-HubSpot-Signature-Version': version, 'X-HubSpot-Request-Timestamp': String(timestamp) }
       const verified = await verify({ body: BODY, headers, url })
       assert.ok(verified)
-      assert.equal(verified.signed_at, version === 'v3' ? new Date(timestamp).toISOString() : undefined)
+      assert.equal(verified.signed_at && Date.parse(verified.signed_at), version === 'v3' ? timestamp : undefined)
       assert.equal(await verify({ body: `${BODY} `, headers, url }), undefined)
     })
   }
