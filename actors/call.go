@@ -62,7 +62,7 @@ func (sh *shard) call(rec *model.Account, j *job, deadline time.Time) {
 	}
 	if !j.request.IsUnconfirmedRefusal(failure) {
 		sys.counters.count(failure)
-		j.incident = sys.noteRefresh(rec, j.integration, failure)
+		sys.noteRefresh(rec, j.integration, failure)
 	}
 	sh.deliver(rec, j, got, ans)
 }

@@ -116,6 +116,9 @@ func (a *account) lookUp(l *claimLookup) {
 	}
 	sh.sys.calls.Go(func() {
 		f, late, err := sh.askFate(node, query)
+		if err == nil && late != nil {
+			sh.noteForeignAnswer(late)
+		}
 		sh.signal(a.ref, func(a *account) {
 			if a.stillNeeds(l) {
 				a.applyFate(l, f, late, err)

@@ -16,28 +16,57 @@ import (
 
 // Package incident learns here what providers say, and reaches the accounts that this node leads.
 
-// noteRefresh takes the result of a refresh, and returns the id of the incident that it belongs to, if there is one.
-// f is nil after a success, and then noteRefresh does not block.
-func (s *System) noteRefresh(rec *model.Account, in *integration.Integration, f *model.Failure) string {
+// noteRefresh takes the result of a refresh. f is nil after a success, and then noteRefresh does not block.
+func (s *System) noteRefresh(rec *model.Account, in *integration.Integration, f *model.Failure) {
 	if f == nil {
-		return s.noteSuccess(rec, in)
+		s.incidents.Succeeded(in)
+		return
 	}
-	secondTry := protocol.MayBeSpent(rec, in)
-	hasOtherCause := secondTry && rec.Restored == model.RestoredWaiting || rec.GrantHadExpired(time.Now())
-	if f.Class != model.Terminal || hasOtherCause {
-		return ""
+	if !mayBeMistake(rec, in, f) {
+		return
 	}
 	editedSinceImport := in.AcceptedAt.IsZero() && in.ClientEdit.At.After(rec.UpdatedAt)
 	hasWorked := !rec.Credential.LastRefreshAt.IsZero() || rec.Credential.Authorised || editedSinceImport
-	lostInCrash := secondTry && rec.Schedule.Failures == 0
-	return s.noteRefusal(rec, f, f.Code, !hasWorked || lostInCrash)
+	lostInCrash := protocol.MayBeSpent(rec, in) && rec.Schedule.Failures == 0
+	s.noteRefusal(rec, f, f.Code, !hasWorked || lostInCrash)
 }
 
-// noteCheck is noteRefresh for a check. The first refusal counts already, so that the incident is open when the
-// second one ends the account.
+// noteForeignAnswer takes a refusal from another node's journal, before it is committed. That node may have failed to
+// tell the others, or its news may not have arrived here yet.
+func (sh *shard) noteForeignAnswer(ans *protocol.Answer) {
+	if ans.Failure == nil {
+		return
+	}
+	rec, _, err := sh.store.Load(ans.Ref)
+	if err == nil && rec.Claim != nil && rec.Claim.Attempt == ans.Attempt {
+		sh.sys.noteRefresh(&rec, sh.sys.integration(rec.Integration), ans.Failure)
+	}
+}
+
+// mayBeMistake reports whether a refresh has ended with a refusal of the grant for which grantd knows no cause.
+func mayBeMistake(rec *model.Account, in *integration.Integration, f *model.Failure) bool {
+	spentSinceBackup := protocol.MayBeSpent(rec, in) && rec.Restored == model.RestoredWaiting
+	return f.Class == model.Terminal && !spentSinceBackup && !rec.GrantHadExpired(time.Now())
+}
+
+// incidentOfRefresh returns the id of the incident that the result of a refresh belongs to, or "". It is asked when the
+// result is committed, because that can be later and on another node. It does not block.
+func (s *System) incidentOfRefresh(rec *model.Account, in *integration.Integration, f *model.Failure) string {
+	switch {
+	case f == nil:
+		return s.incidentOfSuccess(rec)
+	case mayBeMistake(rec, in, f):
+		return s.incidentOfRefusal(rec, f.Code)
+	}
+	return ""
+}
+
+// noteCheck takes the result of a check, and returns the id of the incident that it belongs to, or "". The first refusal
+// counts already, so that the incident is open when the second one ends the account.
 func (s *System) noteCheck(rec *model.Account, c *check) string {
 	if c.Failure == nil {
-		return s.noteSuccess(rec, s.integration(rec.Integration))
+		s.incidents.Succeeded(s.integration(rec.Integration))
+		return s.incidentOfSuccess(rec)
 	}
 	if c.Failure.Code != model.CodeValuesRefused || c.Unproven {
 		return ""
@@ -48,26 +77,36 @@ func (s *System) noteCheck(rec *model.Account, c *check) string {
 	survivedCheck := rec.LastCheck.Result == model.CheckAccepted || checkedSinceRefusal
 	hasWorked := inUse || c.compared || rec.Credential.Authorised || survivedCheck
 	expired := !rec.Credential.ExpiresAt.IsZero() && rec.Credential.ExpiresAt.Before(c.Asked)
-	return s.noteRefusal(rec, c.Failure, protocol.ReasonWithoutRenewal(rec), !hasWorked || expired)
-}
-
-func (s *System) noteSuccess(rec *model.Account, in *integration.Integration) string {
-	s.incidents.Succeeded(in)
-	if !rec.AwaitsRetry() {
-		return ""
-	}
-	return s.integration(in.ID).RetryingIncidentOf(rec)
+	reason := protocol.ReasonWithoutRenewal(rec)
+	s.noteRefusal(rec, c.Failure, reason, !hasWorked || expired)
+	return s.incidentOfRefusal(rec, reason)
 }
 
 // noteRefusal takes a refusal that would end an account with a reason. It counts only if a retry could follow.
-func (s *System) noteRefusal(rec *model.Account, f *model.Failure, reason string, expected bool) string {
-	in, refused := s.integration(rec.Integration), *rec
+func (s *System) noteRefusal(rec *model.Account, f *model.Failure, reason string, expected bool) {
+	in := s.integration(rec.Integration)
+	if rec.State == model.StateActive && in.MayRetry(refusedNow(rec, reason)) {
+		s.incidents.Refused(s.ctx, in, rec, f, expected)
+	}
+}
+
+func (s *System) incidentOfSuccess(rec *model.Account) string {
+	if !rec.AwaitsRetry() {
+		return ""
+	}
+	return s.integration(rec.Integration).RetryingIncidentOf(rec)
+}
+
+func (s *System) incidentOfRefusal(rec *model.Account, reason string) string {
+	return s.integration(rec.Integration).IncidentOf(refusedNow(rec, reason))
+}
+
+// refusedNow returns an account as it would be if a refusal ended it now.
+func refusedNow(rec *model.Account, reason string) *model.Account {
+	refused := *rec
 	refused.Refusal.Since = time.Now()
 	refused = refused.AsRefused(reason)
-	if rec.State == model.StateActive && in.MayRetry(&refused) {
-		s.incidents.Refused(in, rec, f, expected)
-	}
-	return s.integration(rec.Integration).IncidentOf(&refused)
+	return &refused
 }
 
 // endAdviceIfDue ends the advice to wait if the draft settles a retry as refused, and that makes a mistake unlikely.

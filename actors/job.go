@@ -51,8 +51,6 @@ type job struct {
 	answer  *protocol.Answer
 	from    source
 	verdict health.Verdict
-	// incident is the id of the open incident that the answer belongs to, if there is one.
-	incident string
 	// tries counts the failed commits of the outcome.
 	tries int
 	// err is why the outcome of an answer from another node could not be committed.

@@ -42,6 +42,7 @@ func (s *System) Offer(ctx context.Context, _ model.Ref, entry []byte) (taken bo
 		s.log.Warn("answer from a journal cannot be used", "account", ans.Ref.String(), "attempt", ans.Attempt, "err", err)
 		return false, err
 	}
+	sh.noteForeignAnswer(late)
 	r := s.ask(ctx, request{ref: ans.Ref, apply: func(a *account, r reply) { r <- result{err: a.takeLateAnswer(late, fromOffer)} }})
 	return r.err == nil, r.err
 }

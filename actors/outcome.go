@@ -32,7 +32,8 @@ func gatewayLostRequest(f *model.Failure) bool {
 func (a *account) commitOutcome(j *job) {
 	sys, rev, d := a.sys, a.rev, a.draft()
 	if j.integration.ID == a.rec.Integration { // Otherwise the account has moved during the refresh.
-		d.Integration, d.Incident = j.integration, j.incident
+		d.Integration = j.integration
+		d.Incident = sys.incidentOfRefresh(a.rec, j.integration, j.answer.Failure)
 	}
 	settled := d.Settle(j.answer, protocol.Circumstances{
 		Salvaged: j.from != fromCall, Idle: a.idle(), Awaited: len(a.waiters) > 0, Unproven: j.verdict.Unproven, EarlyRetry: j.early && j.declined,

@@ -95,7 +95,8 @@ const openTimeout = time.Second
 
 // Refused notes that a provider has refused the credential of an active account; [integration.Refusal] explains expected.
 // If that changes the incident, Refused waits a moment for the write, so that the account's event can name it.
-func (t *Tracker) Refused(in *integration.Integration, a *model.Account, f *model.Failure, expected bool) {
+// It also writes after Close, because a node that stops still gets the answers to its last requests.
+func (t *Tracker) Refused(ctx context.Context, in *integration.Integration, a *model.Account, f *model.Failure, expected bool) {
 	var seen view
 	w := t.update(in.ID, func(w *watch) bool {
 		r := integration.Refusal{Grant: grantOf(a), At: time.Now().UTC(), Expected: expected}
@@ -103,7 +104,7 @@ func (t *Tracker) Refused(in *integration.Integration, a *model.Account, f *mode
 		seen = w.view
 		return false
 	})
-	err := w.share(openTimeout, seen)
+	err := w.share(ctx, openTimeout, seen)
 	t.update(in.ID, func(w *watch) bool {
 		if err != nil {
 			w.pending.unshared = &seen

@@ -97,7 +97,7 @@ var errPaused = errors.New("requests are paused")
 // further work even if nothing else happens.
 func (w *watch) step(work *pending, v view) (more bool, err error) {
 	if work.unshared != nil {
-		if err := w.share(writeTimeout, *work.unshared); err != nil {
+		if err := w.share(w.ctx, writeTimeout, *work.unshared); err != nil {
 			return false, err
 		}
 		work.unshared = nil
@@ -217,23 +217,23 @@ func (w *watch) checkWorkingKey(in *integration.Integration) error {
 }
 
 // share tells the other nodes of the last refusal of a view.
-func (w *watch) share(timeout time.Duration, v view) error {
-	_, err := w.change(timeout, func(in *integration.Integration) integration.Incident { return afterRefusal(in, v, model.NewID()) })
+func (w *watch) share(ctx context.Context, timeout time.Duration, v view) error {
+	_, err := w.change(ctx, timeout, func(in *integration.Integration) integration.Incident { return afterRefusal(in, v, model.NewID()) })
 	return err
 }
 
 // advance applies a rule to the stored incident.
 func (w *watch) advance(rule func(integration.Incident, time.Time) integration.Incident) (changed bool, err error) {
-	return w.change(writeTimeout, func(in *integration.Integration) integration.Incident { return rule(in.Incident, time.Now().UTC()) })
+	return w.change(w.ctx, writeTimeout, func(in *integration.Integration) integration.Incident { return rule(in.Incident, time.Now().UTC()) })
 }
 
 // change stores the incident that next returns, if it differs. A node makes one write at a time, so that
 // hundreds of refusals which come together cause only one.
-func (w *watch) change(timeout time.Duration, next func(*integration.Integration) integration.Incident) (changed bool, err error) {
+func (w *watch) change(ctx context.Context, timeout time.Duration, next func(*integration.Integration) integration.Incident) (changed bool, err error) {
 	if in, ok := w.store.Integration(w.id); !ok || next(in) == in.Incident {
 		return false, nil
 	}
-	ctx, cancel := context.WithTimeout(w.ctx, timeout)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	select {
 	case w.writing <- struct{}{}:
