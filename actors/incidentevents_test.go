@@ -197,3 +197,21 @@ func (p *pair) refusalsLeftInJournal(n int) (refs []model.Ref) {
 	synctest.Wait()
 	return refs
 }
+
+func TestARefusalThatComesAfterItsClaimHasEndedChangesNothing(t *testing.T) {
+	bubble(t, func(t *testing.T, r *rig) {
+		ref, _ := r.account("crm")
+		begun, release := r.holdCalls()
+		r.async(ref, nil)
+		<-begun
+		if _, err := r.system.Disconnect(t.Context(), ref, model.RevokeAuto); err != nil {
+			t.Fatal(err)
+		}
+		release <- refusal(model.Terminal, "invalid_grant", 400)
+		synctest.Wait()
+		r.wantState(model.StateDisconnected, ref)
+		if n := r.system.Counters().Panics.Load(); n > 0 {
+			t.Errorf("%d panics", n)
+		}
+	})
+}

@@ -63,8 +63,8 @@ func NewAttempt(now time.Time) string {
 }
 
 // IsUncertainRetry reports whether the claim presents a refresh token that may be
-// spent: an earlier claim did, and its answer was lost.
-func IsUncertainRetry(c *model.Claim) bool { return c.Uncertain && !c.Interrupted }
+// spent: an earlier claim did, and its answer was lost. c may be nil.
+func IsUncertainRetry(c *model.Claim) bool { return c != nil && c.Uncertain && !c.Interrupted }
 
 // MayBeSpent reports whether the provider may have refused the refresh token only because
 // an earlier claim has spent it, whose answer was lost.
