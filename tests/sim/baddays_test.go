@@ -146,6 +146,7 @@ func (d *badDay) live(ctx context.Context) {
 	defer cancel()
 	for _, c := range slices.Concat(d.atGrantd, d.atPlain) {
 		c.idle = time.Duration(max(30, d.size/15)) * time.Second
+		c.goal = max(afterLong, d.trouble.recovery)
 		d.callers.Go(func() { c.run(ctx, d.Provider, d.mended) })
 	}
 	d.callers.Go(func() { d.sampleAdvice(ctx) })

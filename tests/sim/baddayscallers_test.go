@@ -49,6 +49,7 @@ type dayCaller struct {
 	member int
 	grant  string
 	idle   time.Duration // the longest time between two tries
+	goal   time.Duration // the caller slows down if it has no token for so long
 	late   bool          // the caller begins only when the trouble is mended
 
 	hopeless atomic.Bool // the grant was revoked, or the source has only a spent refresh token
@@ -113,6 +114,9 @@ func (c *dayCaller) run(ctx context.Context, p *strict.Provider, mended <-chan s
 	}
 }
 
+// slowTries is the time between the tries of a caller that has waited long, but is still within its goal.
+const slowTries = 5 * time.Second
+
 // interval returns the time between two tries, which is normally a second. To save processor time, callers ask
 // less often while the provider would refuse them anyway, and after they have waited for a long time. The first
 // member's caller never slows down.
@@ -122,10 +126,10 @@ func (c *dayCaller) interval(waited time.Duration, mended bool) time.Duration {
 		return time.Second
 	case c.hopeless.Load() || c.refused.Load() && !mended:
 		return min(waited, c.idle)
-	case waited > afterLong: // Every goal has been missed.
+	case waited > c.goal:
 		return c.idle / 6
 	case waited >= 40*time.Second:
-		return 5 * time.Second
+		return slowTries
 	}
 	return time.Second
 }

@@ -48,7 +48,8 @@ var dayTroubles = slices.Concat(
 		{name: "tenant-503", happen: tenantFails(strict.Fault{Kind: strict.FaultStatus503}), ofTenant: true, recovery: afterLong},
 		{
 			// The provider never handles a request that hangs, so no refresh token is spent.
-			name: "tenant-hangs", ofTenant: true, recovery: requestTimeout + afterLong, // The last request hangs on after the trouble.
+			// The last request hangs on after the trouble, the longest backoff follows, and then the caller's next try.
+			name: "tenant-hangs", ofTenant: true, recovery: requestTimeout + afterLong + slowTries,
 			happen: tenantFails(strict.Fault{Kind: strict.FaultLatency, Delay: 2 * requestTimeout}, strict.Fault{Kind: strict.FaultDropRequest}),
 			adjust: func(r *rand.Rand, p *crowdPlan) {
 				if p.nodes == 1 && often(r, 70) {
