@@ -129,7 +129,8 @@ func (f adviceFacts) mustHaveEnded(at time.Time) bool {
 	if f.few && at.Sub(calm) > mostAdviceForFew || at.Sub(calm) > adviceInOutage+adviceSlack {
 		return true
 	}
-	first := f.successFrom(calm)
+	// Requests are sent in batches. A success in the batch of the last refusal does not show that the refusals have ended.
+	first := f.successFrom(calm.Add(time.Nanosecond))
 	return !first.IsZero() && f.workedBetween(first.Add(adviceWhileOthersWork+time.Minute), at.Add(-adviceSlack))
 }
 
@@ -158,6 +159,9 @@ func (f adviceFacts) successFrom(from time.Time) time.Time {
 func TestWrongAdviceIsSeen(t *testing.T) {
 	minute := func(n int64) time.Time { return time.Unix(60*n, 0) }
 	working := []time.Time{minute(1), minute(6), minute(12), minute(18)}
+	afterPause := []time.Time{minute(12), minute(18), minute(24)}
+	withRefusal := append([]time.Time{minute(0)}, afterPause...)
+	afterRefusal := append([]time.Time{minute(0).Add(time.Millisecond)}, afterPause...)
 	for name, c := range map[string]struct {
 		facts        adviceFacts
 		advisedUntil int64
@@ -167,6 +171,8 @@ func TestWrongAdviceIsSeen(t *testing.T) {
 		"others work, and it goes on":     {adviceFacts{successes: working}, 30, advisedTooLong},
 		"others work, and it ends early":  {adviceFacts{successes: working}, 5, advisedTooShort},
 		"an account comes back":           {adviceFacts{successes: working, excuses: []Span{{minute(12), minute(12)}}}, 30, ""},
+		"a success with the refusal":      {adviceFacts{successes: withRefusal}, 23, ""},
+		"a success just after it":         {adviceFacts{successes: afterRefusal}, 23, advisedTooLong},
 		"an outage":                       {adviceFacts{}, 120, ""},
 		"an outage, and it ends":          {adviceFacts{}, 30, advisedTooShort},
 		"the only grants":                 {adviceFacts{few: true}, 30, ""},
