@@ -57,7 +57,15 @@ func (tr *trial) settled(ctx context.Context, a *account) error {
 			return errors.New("its token is dead at the provider")
 		}
 	}
-	return tr.load.catchUp(ctx, rng, a)
+	if err := tr.load.catchUp(ctx, rng, a); err != nil {
+		return err
+	}
+	// The verdict compares the history with the newest generation that a caller was told.
+	isUntold := func(l witness.Line) bool { return l.What == model.WhatRefreshed && l.Generation > a.told.Floor() }
+	if slices.ContainsFunc(a.history, isUntold) {
+		return errors.New("it was refreshed again before its history was read")
+	}
+	return nil
 }
 
 // judge checks whether the cluster kept its promises. It uses the provider's record, the
