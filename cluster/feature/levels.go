@@ -10,6 +10,7 @@ const (
 	Release1_0 Level = 6          // Only unreleased builds had level 5.
 	Release1_1 Level = 7
 	Release1_2 Level = 8
+	Release1_3 Level = 9
 )
 
 // Patches is the level whose nodes can apply a log entry that has only the changed fields of a record. It has no

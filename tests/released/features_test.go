@@ -15,8 +15,8 @@ import (
 
 // The newest release, and its level.
 const (
-	newest      = "c212d0cb"
-	newestLevel = feature.Release1_1
+	newest      = "34eb86ce"
+	newestLevel = feature.Release1_2
 )
 
 // schemas are the parts of an OpenAPI document that list what can be stored.
