@@ -3,6 +3,7 @@ package protocol
 import (
 	"github.com/grantd/grantd/actors/usability"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/profile"
 )
 
 // updateUsability applies the rule of package usability, and writes its event and its line of history.
@@ -14,6 +15,9 @@ func (d *Draft) updateUsability() {
 		})
 	}
 	result := usability.Apply(a, d.reconnects() || d.Rec.HasOutdatedUsability(), d.Now)
+	if d.lacksOrganisation() {
+		usability.AdviseChoice(a, &result)
+	}
 	if result.Event == "" {
 		return
 	}
@@ -28,6 +32,12 @@ func (d *Draft) updateUsability() {
 	e.Resource = result.Mark.Resource
 	e.ProviderMessage = result.ProviderMessage
 	d.Line(model.WhatUnusable, cause, describeUnusable(result.Mark))
+}
+
+// lacksOrganisation reports whether the account's consent has named none of the person's organisations.
+func (d *Draft) lacksOrganisation() bool {
+	entry := &d.Integration.Entry
+	return d.After.Usability != nil && profile.ListsOtherConsents(entry) && entry.LacksFacts(&d.After)
 }
 
 func describeUnusable(u model.Unusable) string {

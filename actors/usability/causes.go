@@ -44,6 +44,16 @@ func remedyFor(a *model.Account) model.Remedy {
 	return model.RemedyReconnect
 }
 
+// AdviseChoice corrects the result of [Apply] for an account that has no organisation, although its API needs one.
+// If the API denies its calls, a link helps, because it asks the person for the organisation.
+func AdviseChoice(a *model.Account, result *Result) {
+	isDenied := a.Calls != nil && a.Calls.Latest().Fault == model.FaultAccess
+	if isDenied && result.Event == model.EventUnusable && result.Mark.Cause == model.UnusableCallsFailing {
+		result.Mark.Remedy = remedyFor(a)
+		a.Usability.Mark.Remedy = result.Mark.Remedy
+	}
+}
+
 func failingCalls(a *model.Account, u *model.Usability) cause {
 	c := a.Calls
 	if c == nil || c.InARow == 0 {

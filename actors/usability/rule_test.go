@@ -238,3 +238,15 @@ func TestReconnectIsNotHeld(t *testing.T) {
 	s.commit(true)
 	s.want("", "", 2*recoveryBurst+2)
 }
+
+func TestDeniedCallsWithoutAnOrganisationNeedALink(t *testing.T) {
+	for fault, want := range map[model.Fault]model.Remedy{model.FaultAccess: model.RemedyReconnect, model.FaultServer: model.RemedyCheckProvider} {
+		s := newScene(t)
+		s.fail(403, fault, minFailedCalls, time.Hour)
+		AdviseChoice(&s.Account, &s.events[0])
+		s.fail(403, fault, 1, time.Hour)
+		if len(s.events) != 1 || s.events[0].Mark.Remedy != want || s.Usability.Mark.Remedy != want {
+			t.Errorf("fault %d: the events are %+v, and the mark is %+v", fault, s.events, s.Usability.Mark)
+		}
+	}
+}

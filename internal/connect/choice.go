@@ -11,8 +11,9 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
-// If a link lets the person choose an organisation and the grant opens several, the link holds the grant. The callback
-// shows the organisations, and later what has become of the grant. So the page can be reloaded at any time.
+// The person chooses an organisation if the link says so and the grant opens several, or if grantd would have to guess.
+// The link holds the grant meanwhile. The callback shows the organisations, and later what has become of the grant. So
+// the page can be reloaded at any time.
 
 // OutcomeChoose means that the person has to choose one of [Result.Choices], see [Connect.Choose].
 const OutcomeChoose Outcome = "choose_organisation"
@@ -27,9 +28,30 @@ type Choice struct {
 	Detail string
 }
 
+// choiceMode returns when a flow in a browser asks the person for an organisation.
+func (r *record) choiceMode() model.ChoiceMode {
+	switch {
+	case r.Install != "": // The install names the organisation.
+		return model.ChooseNever
+	case r.ChooseOrganisation:
+		return model.ChooseAlways
+	}
+	return model.ChooseIfUnclear
+}
+
+// duplicatesBeforeChoice returns the [model.AuthorizationRequest.Duplicates] of a link. One that always asks looks for
+// a duplicate only after the choice.
+func (r *record) duplicatesBeforeChoice() *model.Match {
+	if r.OnDuplicate == AddDuplicate || r.ChooseOrganisation || r.Reconnects {
+		return nil
+	}
+	return &model.Match{User: r.User, Shared: r.User == ""}
+}
+
 // asksForChoice reports whether the person has to choose among the organisations of an import.
 func (r *record) asksForChoice(in *model.Import) bool {
-	return r.ChooseOrganisation && in.Profile != nil && len(in.Profile.Organisations) > 1
+	p := in.Profile
+	return p != nil && (p.Undecided || r.ChooseOrganisation && len(p.Organisations) > 1)
 }
 
 // lacksChoices reports whether the provider has failed to list the organisations among which the person should choose.

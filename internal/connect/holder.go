@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/profile"
 )
 
 // This file has what a link does with the profile of an account: it names the account on its pages, preselects it at
@@ -50,17 +51,40 @@ func mask(text string) string {
 
 // profileOf returns the profile of an account of the link's user and integration. It is empty for any other account.
 func (c *Connect) profileOf(ctx context.Context, r *record, ref model.Ref) (model.Profile, error) {
+	a, err := c.ownAccount(ctx, r, ref)
+	if a == nil {
+		return model.Profile{}, err
+	}
+	return c.openProfile(ctx, a)
+}
+
+// profileOrFactsOf is [Connect.profileOf] that takes the organisations from the facts of an account that was never
+// described. It does so only where a consent need not name them again.
+func (c *Connect) profileOrFactsOf(ctx context.Context, r *record, ref model.Ref) (model.Profile, error) {
+	a, err := c.ownAccount(ctx, r, ref)
+	if a == nil {
+		return model.Profile{}, err
+	}
+	p, err := c.openProfile(ctx, a)
+	if of, ok := c.integration(r.Integration); ok && len(p.Organisations) == 0 && profile.ListsOtherConsents(&of.Entry) {
+		p.Organisations = profile.NamedByFacts(&of.Entry, a.Facts)
+	}
+	return p, err
+}
+
+// ownAccount returns an account if it is of the link's user and integration, and otherwise nil.
+func (c *Connect) ownAccount(ctx context.Context, r *record, ref model.Ref) (*model.Account, error) {
 	a, err := c.accounts.Account(ctx, ref)
 	isOfIntegration := a.Integration == r.Integration || r.MoveFrom != "" && a.Integration == r.MoveFrom
 	switch {
 	case errors.Is(err, model.ErrNotFound):
-		return model.Profile{}, nil
+		return nil, nil
 	case err != nil:
-		return model.Profile{}, err
+		return nil, err
 	case !isOfIntegration || a.User != r.User:
-		return model.Profile{}, nil
+		return nil, nil
 	}
-	return c.openProfile(ctx, &a.Account)
+	return &a.Account, nil
 }
 
 // openProfile takes a profile whose key is destroyed for an empty one, so that a link can still replace it.
@@ -123,7 +147,7 @@ func (c *Connect) known(ctx context.Context, r *record) (p model.Profile, err er
 		return p, nil
 	}
 	err = retryWrite(ctx, func() error {
-		p, err = c.profileOf(ctx, r, r.connectedRef())
+		p, err = c.profileOrFactsOf(ctx, r, r.connectedRef())
 		return err
 	})
 	p.Chosen = p.Chosen && !r.ChooseOrganisation

@@ -267,7 +267,7 @@ func (c *Connect) begin(ctx context.Context, name string, r *record, in linkInte
 func authorization(r *record, f *flow, state, nonce string, verifier model.Secret) model.AuthorizationRequest {
 	return model.AuthorizationRequest{
 		Tenant: r.Tenant, Integration: r.Integration, Variables: f.Variables, Scopes: r.Scopes, NamedScopes: r.NamedScopes, Reconnects: r.Reconnects, HadScopes: r.HadScopes,
-		RedirectURI: f.RedirectURI, State: state, Nonce: nonce, Verifier: verifier,
+		RedirectURI: f.RedirectURI, State: state, Nonce: nonce, Verifier: verifier, Choice: r.choiceMode(), Duplicates: r.duplicatesBeforeChoice(),
 	}
 }
 

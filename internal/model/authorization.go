@@ -22,11 +22,25 @@ type AuthorizationRequest struct {
 	// Known is the profile of the account that is reconnected.
 	Known Profile
 	Hint  Hint
+	// Choice says when the person can be asked for an organisation after the consent.
+	Choice ChoiceMode
+	// Duplicates selects the tenant's accounts among which the link looks for a duplicate; nil: it looks for none.
+	Duplicates *Match
 	// ChooseAccount asks for the provider's account chooser.
 	ChooseAccount bool
 	// Params are further parameters of the request.
 	Params map[string]string
 }
+
+// ChoiceMode says when a person is asked to choose an organisation.
+type ChoiceMode int
+
+// The modes.
+const (
+	ChooseNever     ChoiceMode = iota // there is no page, as with an exchange or a device code
+	ChooseIfUnclear                   // if neither the consent nor the account shows the organisation
+	ChooseAlways                      // also if the consent shows several
+)
 
 // Hint says whom a provider should preselect. An empty field preselects nothing.
 type Hint struct {

@@ -14,6 +14,12 @@ type Profile struct {
 	Truncated     bool           `json:"truncated,omitempty"`
 	// Chosen is set if the grant opens further organisations, which the account is not meant for.
 	Chosen bool `json:"chosen,omitempty"`
+	// Inferred is set with Chosen if no person has chosen, and the account's facts have named the organisation.
+	// Version 1.2.0 does not write it, so its absence does not prove a choice.
+	Inferred bool `json:"inferred,omitempty"`
+	// Undecided is set if the Organisations are only candidates, of which the person must choose one. An account
+	// never keeps candidates.
+	Undecided bool `json:"undecided,omitempty"`
 	// Incomplete is set if a source could not be asked, for a reason that may pass.
 	Incomplete bool `json:"incomplete,omitempty"`
 }

@@ -59,6 +59,10 @@ func (core *Core) checkSetupKnown() error {
 	return core.Member.Gate().Require(feature.ManagedObjects)
 }
 
+func (core *Core) allNodesKnowChoices() bool {
+	return core.Member.Gate().Require(feature.LinkOptions) == nil
+}
+
 // hasOlderNode reports whether some node may not keep promise I12.
 func (core *Core) hasOlderNode() bool { return !core.Member.Gate().AllHave(feature.Release1_1) }
 

@@ -48,6 +48,8 @@ type Registration struct {
 	// Known is that of the account which is reconnected, or described again.
 	Describes bool
 	Known     model.Profile
+	// Choice says when the person who consents can be asked for an organisation.
+	Choice model.ChoiceMode
 	// WithoutUserinfo is set if the token is not meant for the userinfo endpoint.
 	WithoutUserinfo bool
 	// IsOfOtherTenant reports whether an account of another tenant has the organisation with an id; nil: none has.

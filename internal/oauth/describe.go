@@ -92,7 +92,7 @@ type inquiry struct {
 // describe adds to a grant what the provider says about its access token.
 func (c *Client) describe(ctx context.Context, reg Registration, g *model.Grant, q inquiry) error {
 	p := reg.Provider
-	e := profile.Evidence{Facts: model.MergeFacts(reg.Facts, g.Facts), IsNew: q.isNew, Known: reg.Known}
+	e := profile.Evidence{Facts: model.MergeFacts(reg.Facts, g.Facts), IsNew: q.isNew, Known: reg.Known, Choice: reg.Choice}
 	var failure *model.Failure
 	// The entry's API does not know the tokens of an operator's sandbox.
 	profileNeedsRequest := reg.Describes && p.ProfileNeedsRequest() && !p.TokenEndpointIsElsewhere()
@@ -130,11 +130,11 @@ func checkAssumption(ctx context.Context, reg Registration, e *profile.Evidence)
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
 	defer cancel()
 	isOfOther, err := reg.IsOfOtherTenant(ctx, id)
-	if err != nil {
+	if err != nil && e.Choice == model.ChooseNever {
 		e.Elements, e.IsList = nil, false
 		return &model.Failure{Class: model.Transient, Code: "not_compared", Detail: "it is not known whether the organisation is another tenant's"}
 	}
-	e.Elements[0].OfGrant = !isOfOther
+	e.Elements[0].OfGrant = err == nil && !isOfOther
 	return nil
 }
 

@@ -25,6 +25,8 @@ type Evidence struct {
 	// Known is the account's present profile. IsNew is set if the credential replaces the one which that is about.
 	Known model.Profile
 	IsNew bool
+	// Choice says whether the profile of a new credential may be [model.Profile.Undecided].
+	Choice model.ChoiceMode
 }
 
 // Element is an element of the list in the answer to facts_request, or the one object there.

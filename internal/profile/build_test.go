@@ -31,6 +31,7 @@ func list(ids string) (all []Element) {
 
 // known reverses summary.
 func known(text string) (p model.Profile) {
+	text, p.Inferred = strings.CutSuffix(text, " by facts")
 	text, p.Chosen = strings.CutSuffix(text, " chosen")
 	for id := range strings.FieldsSeq(text) {
 		id, removed := strings.CutPrefix(id, "-")
@@ -47,6 +48,12 @@ func summary(p model.Profile) string {
 	}
 	if p.Chosen {
 		words = append(words, "chosen")
+	}
+	if p.Inferred {
+		words = append(words, "by facts")
+	}
+	if p.Undecided {
+		words = append(words, "undecided")
 	}
 	return strings.Join(words, " ")
 }
@@ -76,7 +83,7 @@ func TestWhichOrganisationsAnAccountHas(t *testing.T) {
 		"another spelling":                             {known: "A", lists: "a", want: "a", wantFact: "a"},
 		"a failed request removes nothing":             {failed: true, known: "a b", had: "a,b", want: "a b"},
 		"an import without facts":                      {lists: "a' b", want: "b", wantFact: "b"},
-		"an import has named one":                      {had: "b", lists: "a b", want: "b chosen", wantFact: "b"},
+		"an import has named one":                      {had: "b", lists: "a b", want: "b chosen by facts", wantFact: "b"},
 		"an earlier version has joined two":            {had: "a,b", lists: "a' b' c'", want: "a b", wantFact: "a,b"},
 		"the company of an earlier version has left":   {had: "a", lists: "b'", want: "-a"},
 		"joined facts are not taken for one company's": {failed: true, had: "a,b"},

@@ -11,35 +11,67 @@ import (
 )
 
 // A provider's list may have organisations that the person has connected for other accounts, also for those of other
-// tenants. So an account gets its organisations once, with its credential. Later lists only update them, and show
-// which are gone.
+// tenants. So only a consent or a choice gives an account an organisation, or takes one away. Later lists only update
+// the organisations, and show which are gone.
 
 // organisations returns a profile with the account's organisations, and the elements that describe those.
 func (b *builder) organisations() (model.Profile, []Element) {
-	ofGrant := slices.DeleteFunc(slices.Clone(b.Elements), func(e Element) bool { return !e.OfGrant })
+	ofGrant := b.elements(func(e Element) bool { return e.OfGrant })
 	switch {
 	case len(b.entry.OrganisationID) == 0:
 		return model.Profile{}, ofGrant
 	case !b.IsList:
 		return b.single(), ofGrant
+	case b.IsNew:
+		return b.afterConsent(ofGrant)
 	}
 	known := b.Known
-	if len(known.Organisations) == 0 && !b.IsNew {
+	if len(known.Organisations) == 0 {
 		known = b.namedByFacts()
 	}
-	stillListed := slices.DeleteFunc(slices.Clone(b.Elements), func(e Element) bool {
-		_, isKnown := known.Organisation(b.idOf(e))
-		return !isKnown
-	})
-	switch {
-	case len(known.Organisations) > 0 && !b.IsNew:
-		return b.updated(known, stillListed), stillListed
-	case known.Chosen: // Only the person may choose another.
-		return b.updated(known, stillListed), stillListed
-	case len(known.Organisations) > 0 && !slices.ContainsFunc(ofGrant, func(e Element) bool { return !e.IsAssumed }):
-		return b.updated(known, stillListed), stillListed // Xero ascribes to a consent only the companies that it adds.
+	if len(known.Organisations) == 0 {
+		return b.profileOf(ofGrant)
 	}
-	return model.Profile{Organisations: b.organisationsOf(ofGrant)}, ofGrant
+	return b.updated(known)
+}
+
+// afterConsent is [builder.organisations] for a new credential with a list.
+func (b *builder) afterConsent(ofGrant []Element) (model.Profile, []Element) {
+	known := b.Known
+	// Xero ascribes to a consent only the companies that it adds, so the account also keeps those that are still listed.
+	isAdded := func(e Element) bool { return e.OfGrant && !e.IsAssumed }
+	isKept := func(e Element) bool { return b.isIn(known, e) }
+	addsSome := slices.ContainsFunc(b.Elements, isAdded)
+	keepsSome := slices.ContainsFunc(b.Elements, isKept)
+	listed := b.organisationsOf(b.Elements)
+	candidates := model.Profile{Organisations: listed, Undecided: true}
+	mayHaveChosen := known.Chosen && !known.Inferred
+	switch {
+	case known.Chosen && keepsSome:
+		return b.updated(known)
+	case b.Choice == model.ChooseAlways && !addsSome && len(listed) > 1:
+		return candidates, nil
+	case !mayHaveChosen && (addsSome || keepsSome):
+		return b.profileOf(b.elements(func(e Element) bool { return isAdded(e) || isKept(e) }))
+	case len(known.Organisations) == 0 && len(ofGrant) > 0:
+		return b.profileOf(ofGrant)
+	case b.Choice != model.ChooseNever && len(listed) > 0:
+		return candidates, nil
+	}
+	return b.updated(known)
+}
+
+func (b *builder) elements(selects func(Element) bool) []Element {
+	return slices.DeleteFunc(slices.Clone(b.Elements), func(e Element) bool { return !selects(e) })
+}
+
+func (b *builder) isIn(p model.Profile, e Element) bool {
+	_, found := p.Organisation(b.idOf(e))
+	return found
+}
+
+func (b *builder) profileOf(elements []Element) (model.Profile, []Element) {
+	return model.Profile{Organisations: b.organisationsOf(elements)}, elements
 }
 
 // single returns the profile of a credential for which there is no list.
@@ -56,22 +88,29 @@ func (b *builder) single() model.Profile {
 		keepsKnown = keepsKnown && !isKnown && len(b.Elements) == 0 // Without the request, a lesser source has spoken.
 	}
 	if keepsKnown {
-		return model.Profile{Organisations: b.Known.Organisations, Chosen: b.Known.Chosen, Truncated: b.Known.Truncated}
+		return model.Profile{Organisations: b.Known.Organisations, Chosen: b.Known.Chosen, Inferred: b.Known.Inferred, Truncated: b.Known.Truncated}
 	}
 	return model.Profile{Organisations: found}
 }
 
-// namedByFacts returns the organisations that an import, or an earlier version, has put into the account's facts.
-func (b *builder) namedByFacts() (p model.Profile) {
-	ids := b.Facts[OrganisationFact(b.entry)]
-	for id := range strings.SplitSeq(ids, ",") {
+// NamedByFacts returns the organisations that an import, or an earlier version, has put into an account's facts.
+func NamedByFacts(entry *catalog.Provider, facts map[string]string) (all []model.Organisation) {
+	for id := range strings.SplitSeq(facts[OrganisationFact(entry)], ",") {
 		if id = cleanID(strings.TrimSpace(id)); id != "" {
-			p.Organisations = append(p.Organisations, model.Organisation{ID: id})
+			all = append(all, model.Organisation{ID: id})
 		}
 	}
-	p.Chosen = len(p.Organisations) == 1 && slices.ContainsFunc(b.Elements, func(e Element) bool {
-		return e.OfGrant && !strings.EqualFold(b.idOf(e), p.Organisations[0].ID)
-	})
+	return all
+}
+
+// namedByFacts returns the profile of an account that has only facts. If they name one organisation of several, a
+// reconnect must not add the others.
+func (b *builder) namedByFacts() model.Profile {
+	p := model.Profile{Organisations: NamedByFacts(b.entry, b.Facts)}
+	opensOthers := slices.ContainsFunc(b.Elements, func(e Element) bool { return e.OfGrant && !b.isIn(p, e) })
+	if len(p.Organisations) == 1 && opensOthers {
+		p.Chosen, p.Inferred = true, true
+	}
 	return p
 }
 
@@ -91,20 +130,25 @@ func OrganisationFact(entry *catalog.Provider) string {
 	return ""
 }
 
-// AssumedOrganisation returns the id of the organisation that [Build] would give an account only because the
-// provider lists no other, or "".
+// ListsOtherConsents reports whether the provider's list also has the organisations of a person's other consents.
+func ListsOtherConsents(entry *catalog.Provider) bool {
+	return len(entry.OrganisationID) > 0 && entry.RequestsFacts() && len(entry.FactsRequest.Match) > 0
+}
+
+// AssumedOrganisation returns the id of the organisation that [Build] may give an account only because the
+// provider lists no other, or "". That can also be an account with other organisations, if its holder changes.
 func AssumedOrganisation(entry *catalog.Provider, e Evidence) string {
-	if len(e.Elements) != 1 || !e.Elements[0].IsAssumed || len(e.Known.Organisations) > 0 {
+	b := builder{entry, e}
+	if len(e.Elements) != 1 || !e.Elements[0].IsAssumed || b.isIn(e.Known, e.Elements[0]) {
 		return ""
 	}
-	b := builder{entry, e}
 	return b.idOf(e.Elements[0])
 }
 
-// updated returns the known organisations as the provider lists them now.
-func (b *builder) updated(known model.Profile, stillListed []Element) model.Profile {
-	listed := model.Profile{Organisations: b.organisationsOf(stillListed)}
-	p := model.Profile{Chosen: known.Chosen, Truncated: known.Truncated}
+// updated returns the known organisations as the provider lists them now, and their elements.
+func (b *builder) updated(known model.Profile) (model.Profile, []Element) {
+	listed, elements := b.profileOf(b.elements(func(e Element) bool { return b.isIn(known, e) }))
+	p := model.Profile{Chosen: known.Chosen, Inferred: known.Inferred, Truncated: known.Truncated}
 	for _, was := range known.Organisations {
 		now, isListed := listed.Organisation(was.ID)
 		if !isListed {
@@ -112,7 +156,7 @@ func (b *builder) updated(known model.Profile, stillListed []Element) model.Prof
 		}
 		p.Organisations = append(p.Organisations, now)
 	}
-	return p
+	return p, elements
 }
 
 func (b *builder) idOf(e Element) string { return b.read(b.entry.OrganisationID, e, cleanID) }

@@ -102,6 +102,9 @@ func (v *Vault) omitsNames(integration string) bool {
 
 // storedForm returns what an account keeps of a profile.
 func storedForm(p model.Profile, omitNames bool) model.Profile {
+	if p.Undecided {
+		p = model.Profile{Holder: p.Holder}
+	}
 	p.Incomplete = false
 	p.Organisations = slices.Clone(p.Organisations)
 	for i := range p.Organisations {

@@ -12,7 +12,7 @@ import (
 )
 
 // RemovedAdvice says what to do about an organisation that the provider no longer lists.
-const RemovedAdvice = "A reconnect link lets the customer give access to it again."
+const RemovedAdvice = "A reconnect link lets the customer give access to it again, or go on without it."
 
 // HasRemoved reports whether the provider no longer lists one of the account's organisations.
 func HasRemoved(a wire.Account) bool {

@@ -26,23 +26,58 @@ type organisationBases struct {
 	byID map[string]*url.URL // by an organisation's id in lower case
 }
 
-// assignBases finds out which organisation is at which of a target's addresses.
-func (ts *targets) assignBases(ctx context.Context, t *target, account *model.Account) error {
-	if t.organisations == nil || ts.profiles == nil {
+// applyProfile adds to a target what only the account's profile says about its organisations.
+func (ts *targets) applyProfile(ctx context.Context, t *target, account *model.Account) error {
+	hasRemoved := account.CurrentDescription().HasRemoved
+	if ts.profiles == nil || t.organisations == nil && !hasRemoved {
 		return nil
 	}
 	p, err := ts.profiles.Open(ctx, account)
 	if err != nil && !errors.Is(err, model.ErrSealed) {
 		return err
 	}
-	bases := t.organisations
-	bases.byID = make(map[string]*url.URL, len(p.Organisations))
-	for _, o := range p.Organisations {
-		if at := slices.IndexFunc(bases.all, func(base *url.URL) bool { return base.String() == o.APIURL }); at >= 0 {
-			bases.byID[strings.ToLower(o.ID)] = bases.all[at]
-		}
+	if hasRemoved && len(p.Organisations) > 1 {
+		t.dropDefaults(p.Organisations)
+	}
+	if t.organisations != nil {
+		t.organisations.assign(p)
 	}
 	return nil
+}
+
+// dropDefaults makes requests name their organisation, although the facts may have only one of the account's left.
+// Otherwise the same request would reach whichever organisation the provider lists at the moment.
+func (t *target) dropDefaults(all []model.Organisation) {
+	t.organisationHeaders = nil
+	at := slices.Index(t.templates, t.provider.APIBaseURL)
+	if at < 0 || t.organisations != nil || !t.baseDependsOnOrganisation() {
+		return
+	}
+	if slices.ContainsFunc(all, func(o model.Organisation) bool { return o.APIURL != all[0].APIURL }) {
+		t.organisations = &organisationBases{all: []*url.URL{t.bases[at]}}
+	}
+}
+
+func (t *target) baseDependsOnOrganisation() bool {
+	if !t.provider.RequestsFacts() {
+		return false
+	}
+	for fact := range t.provider.FactsRequest.Fields {
+		if strings.Contains(t.provider.APIBaseURL, "{"+fact+"}") {
+			return true
+		}
+	}
+	return false
+}
+
+// assign finds out which organisation is at which of the addresses.
+func (b *organisationBases) assign(p model.Profile) {
+	b.byID = make(map[string]*url.URL, len(p.Organisations))
+	for _, o := range p.Organisations {
+		if at := slices.IndexFunc(b.all, func(base *url.URL) bool { return base.String() == o.APIURL }); at >= 0 {
+			b.byID[strings.ToLower(o.ID)] = b.all[at]
+		}
+	}
 }
 
 // namedBy returns the address of the organisation whose id is a segment of a path.
@@ -75,6 +110,9 @@ func (t *target) policyBase(usual, to *url.URL) *url.URL {
 
 // hasSeveral reports whether an address of the entry has several values for the account.
 func (t *target) hasSeveral(template string) bool {
+	if t.organisations != nil && template == t.provider.APIBaseURL {
+		return true
+	}
 	first := slices.Index(t.templates, template)
 	return first >= 0 && slices.Contains(t.templates[first+1:], template)
 }

@@ -120,3 +120,29 @@ func TestTheOnlyOrganisationIsTheDefaultOfItsHeader(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLastOfSeveralOrganisationsIsNoDefault(t *testing.T) {
+	const na, eu = "https://na3.docusign.net/restapi", "https://eu.docusign.net/restapi"
+	left := model.Organisation{ID: "a-1", APIURL: na}
+	gone := model.Organisation{ID: "a-2", APIURL: eu, Removed: true}
+	for _, c := range []struct {
+		provider      string
+		organisations []model.Organisation
+		path, want    string
+	}{
+		{"xero", []model.Organisation{left, gone}, "x/", "api.xero.com/x/"},
+		{"xero", []model.Organisation{{ID: "a-1", Removed: true}}, "x/", "api.xero.com/x/a-1"},
+		{"docusign", []model.Organisation{left, gone}, "accounts/a-1/x", "na3.docusign.net/restapi/accounts/a-1/x"},
+		{"docusign", []model.Organisation{left, gone}, "accounts/a-2/x", ""},
+		{"docusign", []model.Organisation{left, gone}, "x", ""},
+		{"docusign", []model.Organisation{left, {ID: "a-2", APIURL: na, Removed: true}}, "x", "na3.docusign.net/restapi/x"},
+	} {
+		p, account := echoing(t, c.provider, map[string]string{"tenant_id": "a-1", "base_uri": "https://na3.docusign.net"})
+		account.account.Description.HasRemoved = true
+		p.targets.profiles = knownProfile{Organisations: c.organisations}
+		answer, err := call{method: http.MethodGet, path: c.path}.to(t, p)
+		if c.want == "" && !errors.Is(err, model.ErrInvalid) || c.want != "" && (err != nil || answer.Body.String() != c.want) {
+			t.Errorf("%+v: %s, %v", c, answer.Body, err)
+		}
+	}
+}

@@ -102,7 +102,7 @@ func (ts *targets) of(ctx context.Context, ref model.Ref, version accountVersion
 	if err != nil {
 		return nil, cmp.Or(in.Unusable(), err)
 	}
-	if err := ts.assignBases(ctx, t, &account.Account); err != nil {
+	if err := ts.applyProfile(ctx, t, &account.Account); err != nil {
 		return nil, err
 	}
 	client := catalog.Client{ID: in.ClientID}

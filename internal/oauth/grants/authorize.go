@@ -76,9 +76,11 @@ func (c *Client) grant(ctx context.Context, r model.AuthorizationRequest, ask fu
 	reg.Reconnects = r.Reconnects
 	reg.Describes, reg.Known = true, r.Known
 	reg.IsOfOtherTenant = c.ofOtherTenant(r.Tenant, reg.Provider)
+	reg.Choice = c.choiceMode(&r)
 	g, err := ask(reg)
 	c.reportMCPRefusal(r.Integration, err)
 	identify(&g)
+	c.preferDuplicate(ctx, &r, g.Profile)
 	if err == nil && g.Scopes == nil {
 		g.Scopes = c.unlistedScopes(ctx, reg, r, g.AccessToken)
 	}

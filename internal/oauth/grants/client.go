@@ -29,6 +29,8 @@ type Config struct {
 	RedirectURI string
 	// HasOlderNode reports whether a node of the cluster may not know narrow tokens. It can be nil.
 	HasOlderNode func() bool
+	// AllNodesKnowChoices reports whether every node can finish a link that waits for a choice; nil: all can.
+	AllNodesKnowChoices func() bool
 	// Accounts lists the accounts of the whole cluster, and Profiles has the keys to find them. Both can be nil.
 	Accounts func(context.Context, model.Query) (model.Page, error)
 	Profiles *profile.Vault
@@ -45,6 +47,7 @@ type Client struct {
 	keeper       *mcp.Keeper
 	redirectURI  string
 	hasOlderNode func() bool
+	knowsChoices func() bool
 	accounts     func(context.Context, model.Query) (model.Page, error)
 	profiles     *profile.Vault
 	log          *slog.Logger
@@ -55,7 +58,7 @@ type Client struct {
 func New(c Config) *Client {
 	return &Client{
 		integrations: c.Integrations, grantKey: c.GrantKey, protocol: c.Protocol, keeper: c.Keeper, redirectURI: c.RedirectURI,
-		hasOlderNode: c.HasOlderNode, accounts: c.Accounts, profiles: c.Profiles, log: c.Logger,
+		hasOlderNode: c.HasOlderNode, knowsChoices: c.AllNodesKnowChoices, accounts: c.Accounts, profiles: c.Profiles, log: c.Logger,
 	}
 }
 

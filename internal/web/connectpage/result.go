@@ -148,6 +148,9 @@ func Result(r connect.Result, accept string) (Page, error) {
 		case "choose":
 			p.Form.Choices, p.Form.Legend = numbered(r.Choices), p.Title
 			p.Form.Button = t.word("enter")
+			if len(r.Choices) == 1 { // The text speaks of several.
+				p.Text = nil
+			}
 		}
 		without := t.word("try_again")
 		p.Text = slices.DeleteFunc(p.Text, func(text string) bool { return text == without }) // the button does

@@ -36,10 +36,23 @@ func (req *request) tokenWithDetails(ref model.Ref, asked model.NarrowRequest) (
 		}
 		if sameGrant {
 			in, _ := req.a.Registry.Integrations.Integration(account.Integration)
-			return t, detailsOf(in, &account, t, asked.Narrowing), nil
+			details := detailsOf(in, &account, t, asked.Narrowing)
+			req.dropDefaultOrganisation(details.Attach, in, &account.Account)
+			return t, details, nil
 		}
 	}
 	return model.Token{}, nil, &model.Unavailable{Err: model.ErrOverloaded, Reason: "the account's token was replaced several times while it was read"}
+}
+
+// dropDefaultOrganisation does as the proxy does: the last listed one of several organisations is no default.
+func (req *request) dropDefaultOrganisation(attach *wire.TokenAttachment, in *integration.Integration, account *model.Account) {
+	if attach == nil || !account.CurrentDescription().HasRemoved || len(req.profileOf(account).Organisations) == 1 {
+		return
+	}
+	attach.DefaultHeaders = maps.Clone(attach.DefaultHeaders)
+	for name := range in.Entry.OrganisationHeaders {
+		delete(attach.DefaultHeaders, name)
+	}
 }
 
 // detailsOf describes a token of the account. in is nil if this node does not know the integration.
