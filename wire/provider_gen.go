@@ -328,9 +328,9 @@ type Provider struct {
 	// How the parameters of a token request are encoded in its body. Default: `form`.
 	TokenBodyFormat string `json:"token_body_format,omitempty"`
 	// Parameters that grantd adds to every authorization request, such as `access_type: offline`. They
-	// cannot replace the parameters that the protocol sets. If no built-in entry describes the
-	// provider, grantd adds `prompt: consent` to an OpenID Connect request for `offline_access`, except
-	// at Microsoft. `prompt: ""` turns that off.
+	// cannot replace the parameters that the protocol sets. If an OpenID Connect server without a
+	// built-in entry withholds the refresh token for `offline_access`, a link asks again with `prompt:
+	// consent`, except at Microsoft. Any `prompt` here, even an empty one, turns that off.
 	AuthorizationParams map[string]string `json:"authorization_params,omitempty"`
 	// Parameters that grantd adds to every token request. With `connect_by: client` or `connect_by:
 	// login`, a value can name inputs in braces. Only a login can have the parameters that OAuth itself

@@ -73,6 +73,7 @@ var writes = map[string]struct {
 	"a link with an option":      {level: feature.Release1_2, key: "link/l", value: `{"tenant":"acme","account":"a","on_duplicate":"refuse"}`},
 	"a user's link with params":  {level: feature.Release1_2, key: "link/l", value: `{"link":{"params":"AQID"}}`},
 	"an approval link":           {level: feature.Release1_2, key: "link/l", value: `{"tenant":"acme","account":"a","approval":{}}`},
+	"a link with a first round":  {level: feature.Release1_3, key: "link/l", value: `{"tenant":"acme","account":"a","flows":[{"round":"first"}]}`},
 	"a link with an install":     {level: feature.Release1_2, key: "link/l", value: `{"link":{"install":"in_1"}}`},
 	"an install":                 {level: feature.Release1_2, key: "install/in_1", value: `{}`},
 	"a link of a user":           {level: feature.Release0_4, key: "link/l", value: `{"link":{}}`},

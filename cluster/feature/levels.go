@@ -18,7 +18,7 @@ const (
 const Patches = Release1_0
 
 // Current returns the level of this version.
-func Current() Level { return Release1_2 }
+func Current() Level { return Release1_3 }
 
 // What each level has added, besides the fields of the catalogue that have its release in their tag since.
 //
@@ -59,6 +59,8 @@ var (
 	Installs      = added(Release1_2, "installs that start at the provider")
 
 	WebhookSecrets = added(Release1_2, "secrets that verify the webhooks of providers")
+
+	ConsentRounds = added(Release1_3, "links that ask for consent in a second round")
 )
 
 // Setting returns the feature of a field of the catalogue. An older node cannot use a provider or an integration

@@ -285,9 +285,9 @@ type Provider struct {
 	TokenBodyFormat BodyFormat `field:"token_body_format" topic:"requests"`
 
 	// Parameters that grantd adds to every authorization request, such as `access_type: offline`. They cannot
-	// replace the parameters that the protocol sets. If no built-in entry describes the provider, grantd adds
-	// `prompt: consent` to an OpenID Connect request for `offline_access`, except at Microsoft. `prompt: ""`
-	// turns that off.
+	// replace the parameters that the protocol sets. If an OpenID Connect server without a built-in entry withholds
+	// the refresh token for `offline_access`, a link asks again with `prompt: consent`, except at Microsoft. Any
+	// `prompt` here, even an empty one, turns that off.
 	AuthorizationParams map[string]string `field:"authorization_params" topic:"requests" keys:"parameter"`
 
 	// Parameters that grantd adds to every token request. With `connect_by: client` or `connect_by: login`, a

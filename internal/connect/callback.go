@@ -147,12 +147,17 @@ func (c *Connect) Finish(ctx context.Context, integration string, params url.Val
 	case outcomeTake:
 	case outcomeConsent:
 		return c.askConsent(ctx, name, r, &v)
+	case outcomeNextRound:
+		return c.nextRound(ctx, name, r, &v)
 	default:
 		return c.result(ctx, name, r, &v)
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), finishTime)
 	defer cancel()
 	r = c.complete(ctx, name, r, &v)
+	if v.withheld {
+		return c.nextRound(ctx, name, r, &v)
+	}
 	out := c.result(ctx, name, r, &v)
 	if v.outcome == OutcomeDone && r.ConfirmURL == "" {
 		out.Account = r.refOr(v.duplicate)
@@ -231,6 +236,9 @@ func (v *verdict) judge(r *record) (write bool, events []model.Event, err error)
 		f.Step, f.TakenAt = stepTaken, v.now
 		return true, nil, nil
 	}
+	if v.forgivesSecondRound(r, f) {
+		return true, nil, nil
+	}
 	f.Ended, f.Reason = v.outcome, v.reason
 	if v.outcome == OutcomeDenied {
 		f.Step = stepDenied
@@ -258,7 +266,8 @@ func (v *verdict) decidedBefore(r *record, f *flow) bool {
 	case stepDenied, stepFailed:
 		v.outcome = OutcomeRepeated
 		installedSince := f.Ended == OutcomeNotInstalled && v.installed() != OutcomeNotInstalled
-		if f.Ended != "" && v.params.Has("error") == f.Ended.saidByProvider() && !installedSince {
+		hasResult := f.Ended != "" && f.Ended != outcomeNextRound
+		if hasResult && v.params.Has("error") == f.Ended.saidByProvider() && !installedSince {
 			v.ending = ending{outcome: f.Ended, reason: f.Reason, duplicate: f.Duplicate}
 		}
 		return true

@@ -25,6 +25,9 @@ func (c *Connect) complete(ctx context.Context, name string, r *record, v *verdi
 			}
 			return true, nil, nil // the account's own event reports it
 		}
+		if v.outcome == outcomeNextRound {
+			return true, nil, nil
+		}
 		event := r.event(model.EventLinkFailed, v.eventReason())
 		event.ProviderMessage = v.providerMessage
 		c.offerApproval(name, r, v, &event)
@@ -114,7 +117,7 @@ func (c *Connect) exchange(ctx context.Context, name string, r *record, v *verdi
 	if r.lacksChoices(v.integration, &in) {
 		return ending{outcome: OutcomeUnidentified}
 	}
-	return c.acceptOrHold(ctx, name, r, in, v.confirmation(), v.flow.State)
+	return c.endRound(ctx, r, v, &in, func() ending { return c.acceptOrHold(ctx, name, r, in, v.confirmation(), v.flow.State) })
 }
 
 // nameAsProvider gives an account the name that the provider has for it, unless it has one.

@@ -3,6 +3,7 @@ package connect
 import (
 	"bytes"
 	"encoding/json"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/cluster/feature"
@@ -58,6 +59,9 @@ func linkNeeds(_ string, value []byte) (needs []feature.Feature) {
 	}
 	if r.Install != "" {
 		needs = append(needs, feature.Installs)
+	}
+	if slices.ContainsFunc(r.Flows, func(f flow) bool { return f.Round != roundOnly }) {
+		needs = append(needs, feature.ConsentRounds)
 	}
 	if bytes.HasPrefix(value, []byte(guardedPrefix)) {
 		return append(needs, feature.Users) // An older node reads nothing else of it.

@@ -128,6 +128,14 @@ type flow struct {
 	Installed bool `json:"installed,omitempty"`
 	// Completes reports whether the link had connected the account already, without all scopes.
 	Completes bool `json:"completes,omitempty"`
+	// Round says whether the flow asks for the consent page, and what follows it.
+	Round round `json:"round,omitempty"`
+	// Withheld reports whether a first round has brought no refresh token, so that a second one follows.
+	Withheld bool `json:"withheld,omitempty"`
+	// KeepsFirst reports whether the account has the grant of the first round, in case this second one fails.
+	KeepsFirst bool `json:"keeps_first,omitempty"`
+	// PromptRefused reports whether the server has answered this second round with an error of its own.
+	PromptRefused bool `json:"prompt_refused,omitempty"`
 	// Judge identifies the verdict that ended the flow. A verdict recognises its own write
 	// by it if the outcome of the write was not known.
 	Judge   string    `json:"judge,omitempty"`
@@ -150,11 +158,12 @@ type ending struct {
 	// duplicate is the id of the duplicate that has taken the credential, or for which it was refused.
 	duplicate string
 	missing   []string // scopes
+	withheld  bool     // see [flow.Withheld]
 }
 
 // end records how a flow has ended after its code was taken.
 func (f *flow) end(e ending) {
-	f.Verifier, f.Duplicate = nil, e.duplicate
+	f.Verifier, f.Duplicate, f.Withheld = nil, e.duplicate, e.withheld
 	if e.outcome == OutcomeDone {
 		f.Step, f.Missing = stepDone, e.missing
 	} else {

@@ -219,6 +219,8 @@ type protocol struct {
 	api       http.RoundTripper // the provider's API, which judges entered values
 	// promisesIssuer is what the server's metadata say about the issuer in answers.
 	promisesIssuer bool
+	// withholds leaves out the refresh token, unless the last request had prompt=consent.
+	withholds, prompted bool
 }
 
 func (p *protocol) registration(a model.AuthorizationRequest) (oauth.Registration, error) {
@@ -241,7 +243,10 @@ func (p *protocol) Authorize(ctx context.Context, a model.AuthorizationRequest) 
 		address, err := oauth.ApprovalPage(reg, oauth.AuthorizationRequest{RedirectURI: a.RedirectURI, State: a.State, Scopes: a.Scopes})
 		return address, false, err
 	}
-	address, err := p.client.Authorize(ctx, reg, oauth.AuthorizationRequest{RedirectURI: a.RedirectURI, State: a.State, Scopes: a.Scopes, Verifier: a.Verifier, Nonce: a.Nonce})
+	address, err := p.client.Authorize(ctx, reg, oauth.AuthorizationRequest{
+		RedirectURI: a.RedirectURI, State: a.State, Scopes: a.Scopes, Verifier: a.Verifier, Nonce: a.Nonce, OmitsConsentPrompt: a.OmitsConsentPrompt,
+	})
+	p.prompted = strings.Contains(address, "prompt=consent")
 	return address, p.promisesIssuer, err
 }
 
@@ -287,6 +292,9 @@ func (p *protocol) Exchange(ctx context.Context, a model.AuthorizationResponse) 
 	g, err := p.client.Exchange(ctx, reg, oauth.Exchange{Code: a.Code, RedirectURI: a.RedirectURI, Verifier: a.Verifier})
 	g.Subject = model.Subject{Issuer: issuerURL, User: p.user}
 	g.Profile = p.profile
+	if p.withholds && !p.prompted {
+		g.RefreshToken = model.Secret{}
+	}
 	if p.granted != nil {
 		g.Scopes = p.granted
 	}

@@ -213,7 +213,7 @@ func (c *Connect) Start(ctx context.Context, link, browser string, variables map
 	return c.begin(ctx, recordOf(link), r, in, browser, flow{Variables: all})
 }
 
-// begin begins a flow of the record name. f has its variables.
+// begin begins a flow of the record name. f has its variables, and its round if it continues an earlier flow.
 func (c *Connect) begin(ctx context.Context, name string, r *record, in linkIntegration, browser string, f flow) (Started, error) {
 	secret, verifier := newSecret(), model.NewSecret(newSecret())
 	if in.Entry.PKCE == catalog.PKCEUnsupported {
@@ -235,16 +235,23 @@ func (c *Connect) begin(ctx context.Context, name string, r *record, in linkInte
 	}
 	asks := authorization(r, &f, joinState(secret, name), nonceOf(secret, browser), verifier)
 	asks.Installs = in.installs() && !f.Installed
-	asks.Hint, asks.ChooseAccount = c.hint(ctx, r), r.opensChooser() && !f.Completes
+	asks.Hint, asks.ChooseAccount = c.hint(ctx, r), r.opensChooser() && !f.Completes && f.Round == roundOnly
 	if asks.Params, err = c.openParams(ctx, name, r); err != nil {
 		return Started{}, err
 	}
+	if f.Round == roundOnly && c.mayOmitConsentPrompt(r, in, &asks) {
+		f.Round = r.openingRound()
+	}
+	asks.OmitsConsentPrompt = f.Round == roundFirst || f.Round == roundLast
 	address, issuerSent, err := c.provider.Authorize(ctx, asks)
 	if err != nil {
 		c.reportNotStarted(ctx, name, err)
 		return Started{}, err
 	}
 	f.IssuerSent = issuerSent
+	if catalog.IsMicrosoftServer(address) { // Only the server's metadata may have told that.
+		f.Round = roundOnly
+	}
 	_, err = c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
 		if !r.UsedAt.IsZero() && !f.Completes {
 			return false, nil, ErrUsed

@@ -59,9 +59,11 @@ func (r *record) newestEnding(now time.Time) ending {
 		return ending{outcome: Outcome(h.Reason), duplicate: r.Duplicate}
 	case h != nil && h.Step != stepDone:
 		return ending{outcome: OutcomePending} // The sweep drops a grant that is overdue.
+	case h == nil && newest.awaitsNextRound(now):
+		return ending{outcome: OutcomePending}
 	case !r.UsedAt.IsZero():
 		return ending{outcome: OutcomeDone, duplicate: r.Duplicate}
-	case newest.Step == stepDenied || newest.Step == stepFailed:
+	case newest.Step == stepDenied || newest.Step == stepFailed && newest.Ended != outcomeNextRound:
 		return ending{outcome: cmp.Or(newest.Ended, OutcomeRepeated), reason: newest.Reason, duplicate: newest.Duplicate}
 	case r.Refused != "":
 		return ending{outcome: r.Refused, duplicate: r.Duplicate}

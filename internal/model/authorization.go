@@ -28,6 +28,8 @@ type AuthorizationRequest struct {
 	Duplicates *Match
 	// ChooseAccount asks for the provider's account chooser.
 	ChooseAccount bool
+	// OmitsConsentPrompt leaves out the prompt=consent that grantd would add by itself.
+	OmitsConsentPrompt bool
 	// Params are further parameters of the request.
 	Params map[string]string
 }

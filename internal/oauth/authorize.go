@@ -35,6 +35,8 @@ type AuthorizationRequest struct {
 	// Hint and ChooseAccount are sent if the entry has parameters for them.
 	Hint          model.Hint
 	ChooseAccount bool
+	// OmitsConsentPrompt is as in [model.AuthorizationRequest].
+	OmitsConsentPrompt bool
 	// Resources are resource indicators (RFC 8707); nil: those of the provider.
 	Resources []string
 }

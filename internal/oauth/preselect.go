@@ -31,7 +31,7 @@ func (r AuthorizationRequest) optionalParams(of *catalog.Provider, scopes []stri
 	}
 	p.add(of.AuthorizationParams)
 	prompts := strings.Fields(p["prompt"])
-	if of.NeedsConsentPrompt(scopes) {
+	if of.NeedsConsentPrompt(scopes) && !r.OmitsConsentPrompt {
 		prompts = append(prompts, promptConsent)
 	}
 	if chooser["prompt"] != "" {

@@ -675,7 +675,7 @@ export type CatalogueOverrides = {
   resources?: (Array<string> | null)
   /** How the parameters of a token request are encoded in its body. Default: `form`. */
   token_body_format?: ("form" | "json" | null)
-  /** Parameters that grantd adds to every authorization request, such as `access_type: offline`. They cannot replace the parameters that the protocol sets. If no built-in entry describes the provider, grantd adds `prompt: consent` to an OpenID Connect request for `offline_access`, except at Microsoft. `prompt: ""` turns that off. */
+  /** Parameters that grantd adds to every authorization request, such as `access_type: offline`. They cannot replace the parameters that the protocol sets. If an OpenID Connect server without a built-in entry withholds the refresh token for `offline_access`, a link asks again with `prompt: consent`, except at Microsoft. Any `prompt` here, even an empty one, turns that off. */
   authorization_params?: (Record<string, string> | null)
   /** Parameters that grantd adds to every token request. With `connect_by: client` or `connect_by: login`, a value can name inputs in braces. Only a login can have the parameters that OAuth itself sets, such as `grant_type`, `scope` and `assertion`. In a login with a JSON body, dots in a name create nested objects. */
   token_params?: (Record<string, string> | null)
@@ -2885,7 +2885,7 @@ export type Provider = {
   resources?: Array<string>
   /** How the parameters of a token request are encoded in its body. Default: `form`. */
   token_body_format?: ("form" | "json")
-  /** Parameters that grantd adds to every authorization request, such as `access_type: offline`. They cannot replace the parameters that the protocol sets. If no built-in entry describes the provider, grantd adds `prompt: consent` to an OpenID Connect request for `offline_access`, except at Microsoft. `prompt: ""` turns that off. */
+  /** Parameters that grantd adds to every authorization request, such as `access_type: offline`. They cannot replace the parameters that the protocol sets. If an OpenID Connect server without a built-in entry withholds the refresh token for `offline_access`, a link asks again with `prompt: consent`, except at Microsoft. Any `prompt` here, even an empty one, turns that off. */
   authorization_params?: Record<string, string>
   /** Parameters that grantd adds to every token request. With `connect_by: client` or `connect_by: login`, a value can name inputs in braces. Only a login can have the parameters that OAuth itself sets, such as `grant_type`, `scope` and `assertion`. In a login with a JSON body, dots in a name create nested objects. */
   token_params?: Record<string, string>

@@ -29,7 +29,7 @@ func (c *Client) Authorize(ctx context.Context, r model.AuthorizationRequest) (a
 	}
 	asks := oauth.AuthorizationRequest{
 		RedirectURI: r.RedirectURI, State: r.State, Scopes: r.Scopes, NamedScopes: r.NamedScopes, Verifier: r.Verifier, Nonce: nonce(r),
-		Params: r.Params, Hint: r.Hint, ChooseAccount: r.ChooseAccount,
+		Params: r.Params, Hint: r.Hint, ChooseAccount: r.ChooseAccount, OmitsConsentPrompt: r.OmitsConsentPrompt,
 	}
 	switch {
 	case r.Installs:
