@@ -95,6 +95,15 @@ func (im *Import) restoresSubjectToken() bool {
 	return ok && hasExchangedGrant && imported.SubjectTokenType == exchangedType && what.Integration == rec.Integration
 }
 
+// sparesGrant reports whether a session token leaves the account's working grant in place. The token lasts a minute,
+// and may have expired already.
+func (im *Import) sparesGrant() bool {
+	in := im.Integration
+	asksForSameGrant := im.restoresSubjectToken() && in.ExchangesImport(&im.What) && integration.HasVariables(im.Rec, im.What.Variables)
+	hasTokens := im.Rec.HasRefreshToken() || im.Rec.CanServe(0, im.Now)
+	return asksForSameGrant && hasTokens && in.WorksBySessionToken(im.Rec, im.Now)
+}
+
 // UnknownKindReason says why this version leaves an account of an unknown kind alone.
 func UnknownKindReason(rec *model.Account) string {
 	return fmt.Sprintf("a newer version of grantd has stored the account with type %s; upgrade the node that owns it", rec.Kind)
@@ -168,6 +177,12 @@ func (im *Import) Apply() (taken bool, err error) {
 	}
 	if im.Moves() {
 		return true, im.take()
+	}
+	if im.sparesGrant() {
+		im.copyImportMetadata()
+		im.After.UpdatedAt = im.Now
+		im.Line(model.WhatImported, "", "the import brought a session token; the account keeps its grant")
+		return false, nil
 	}
 	switch was, err := im.classifyImportedToken(); {
 	case err != nil:

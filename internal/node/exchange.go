@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 
+	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/connect/exchange"
 	"github.com/grantd/grantd/internal/model"
@@ -36,6 +37,8 @@ func (core *Core) Exchange(ctx context.Context, e model.Exchange) (model.Exchang
 	}
 	return core.exchanger.Exchange(ctx, e)
 }
+
+func (core *Core) hasNodeBefore13() bool { return !core.Member.Gate().AllHave(feature.Release1_3) }
 
 func (core *Core) exchangerAt(node string) rpc.Exchanger {
 	if node == core.name {

@@ -144,6 +144,8 @@ func (p *provider) exchange(r *http.Request, params url.Values) (status int, ans
 		return p.status, object{"error": "invalid_subject_token"}
 	case p.status != 0:
 		return p.status, object{}
+	case params.Get("requested_token_type") == onlineToken:
+		return http.StatusOK, object{"access_token": "at-staff", "expires_in": 86399, "scope": p.scope}
 	case holder == "blocked":
 		return http.StatusBadRequest, object{"error": "consent_required"}
 	case holder == "bad":

@@ -40,6 +40,9 @@ func (s *Service) Exchange(ctx context.Context, e model.Exchange) (model.Exchang
 	if err := check(&e, in); err != nil {
 		return model.Exchanged{}, err
 	}
+	if err := checkTokenParams(&e, in); err != nil {
+		return model.Exchanged{}, err
+	}
 	e.Variables = in.Entry.CleanVariables(e.Variables)
 	if !e.Token.IsZero() && in.Entry.SubjectTokenGrant.Signature != "" {
 		secrets, err := s.Integrations.AcceptedClientSecrets(ctx, in)
@@ -51,23 +54,6 @@ func (s *Service) Exchange(ctx context.Context, e model.Exchange) (model.Exchang
 		}
 	}
 	return s.AtLeader(ctx, e)
-}
-
-// ForImport returns the exchange that can take the place of an import of the kind token_exchange. Such an account
-// presents its subject token again for each access token, so it soon fails if that is a provider's session token.
-// As for the import, only the provider verifies the token.
-func ForImport(what *model.Import, in *integration.Integration) (e model.Exchange, ok bool) {
-	held, _ := what.Credential.(model.TokenExchange)
-	if in.SessionTokenType() == "" || held.SubjectToken.IsZero() || what.Observed {
-		return e, false
-	}
-	isSessionToken := held == model.TokenExchange{SubjectToken: held.SubjectToken, SubjectTokenType: in.SessionTokenType()}
-	e = model.Exchange{
-		Ref: what.Ref, Integration: what.Integration, DisplayName: what.DisplayName, User: what.User, Labels: what.Labels,
-		Scopes: what.Scopes, Variables: in.Entry.CleanVariables(what.Variables), Token: held.SubjectToken,
-		Reconnect: true, // as every import
-	}
-	return e, isSessionToken && check(&e, in) == nil
 }
 
 // check refuses a request that cannot succeed, whatever its account is.
@@ -107,6 +93,18 @@ func check(e *model.Exchange, in *integration.Integration) error {
 		return invalid("token", "begins with the word Bearer; send only what follows it")
 	}
 	return nil
+}
+
+// checkTokenParams refuses a session token if the entry's subject_token_grant would get another kind of token than the
+// integration asks for. An integration that sets subject_token_grant itself has said which one it wants.
+func checkTokenParams(e *model.Exchange, in *integration.Integration) error {
+	_, hasOwnGrant := in.Overrides["subject_token_grant"]
+	name := in.OverriddenTokenParam()
+	if e.Token.IsZero() || in.SessionTokenType() == "" || hasOwnGrant || name == "" {
+		return nil
+	}
+	return invalid("integration", "has another %s in token_params than its provider's subject_token_grant; "+
+		"import the token with POST /v1/accounts to use the former, or set subject_token_grant on the integration to use the latter", name)
 }
 
 func isNotPrintable(r rune) bool { return r < ' ' || r > '~' }

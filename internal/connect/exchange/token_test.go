@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/internal/connect/exchange"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
@@ -181,31 +180,6 @@ func TestATokenCanBeSentAgainAfterAnOutage(t *testing.T) {
 		r.wantError(r.send(e), model.ErrProviderUnavailable)
 		r.provider.set(func() { r.provider.status = 0 })
 		r.wantResult(r.send(e), model.ExchangeCreated)
-	})
-}
-
-func TestOnlyASessionTokenReplacesAnImportOfTokenExchange(t *testing.T) {
-	inRig(t, alone, func(r *rig) {
-		session := model.TokenExchange{SubjectToken: model.NewSecret("session-1"), SubjectTokenType: "urn:ietf:params:oauth:token-type:id_token"}
-		other := session
-		other.SubjectTokenType = "urn:ietf:params:oauth:token-type:access_token"
-		for _, c := range []struct {
-			integration string
-			credential  model.Credential
-			want        bool
-		}{{"shopify", session, true}, {"shopify", other, false}, {"idp", session, false}, {"shopify", model.OAuthGrant{}, false}} {
-			in, _ := r.core().Registry.Integrations.Integration(c.integration)
-			what := model.Import{Ref: account, Integration: c.integration, Credential: c.credential, Variables: map[string]string{"shop": "acme"}}
-			e, ok := exchange.ForImport(&what, in)
-			if ok != c.want {
-				r.Fatalf("%s with %+v: %v", c.integration, c.credential, ok)
-			}
-			if ok {
-				_, err := r.core().Exchange(r.Context(), e)
-				r.must(err)
-			}
-		}
-		r.wantNewestTokens("acme")
 	})
 }
 

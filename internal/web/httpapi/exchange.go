@@ -1,10 +1,8 @@
 package httpapi
 
 import (
-	"context"
 	"errors"
 	"net/http"
-	"time"
 
 	"github.com/grantd/grantd/internal/connect/exchange"
 	"github.com/grantd/grantd/internal/model"
@@ -62,26 +60,13 @@ func exchangeProblem(err error) *problem {
 	return p
 }
 
-// fallbackImportTimeout bounds the import after a failed exchange, which may have used up the request's time.
-const fallbackImportTimeout = 5 * time.Second
-
-// importOrExchange imports an account. A provider's session token is exchanged instead, so that the account outlives
-// it. If that fails, the import is what it has always been.
+// importOrExchange imports an account. A provider's session token is exchanged first, if the key may hand one over.
 func (req *request) importOrExchange(what model.Import) (account model.AccountView, created bool, err error) {
 	a := req.a
 	in, exists := a.Registry.Integrations.Integration(what.Integration)
 	if !exists || !req.key.MayConfirm() {
 		return a.Accounts.Import(&req.ctx, what)
 	}
-	e, isSessionToken := exchange.ForImport(&what, in)
-	if !isSessionToken {
-		return a.Accounts.Import(&req.ctx, what)
-	}
-	done, err := a.Exchange(&req.ctx, e)
-	if err == nil || errors.Is(err, model.ErrDisconnected) { // An import would undo a disconnect during the exchange (I12).
-		return done.Account, done.Result == model.ExchangeCreated, err
-	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(&req.ctx), fallbackImportTimeout)
-	defer cancel()
-	return a.Accounts.Import(ctx, what)
+	importer := exchange.Importer{Accounts: a.Accounts, AtLeader: a.Exchange, HasOldLeader: a.HasNodeBefore13}
+	return importer.Import(&req.ctx, what, in)
 }

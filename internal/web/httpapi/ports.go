@@ -129,6 +129,8 @@ type Deps struct {
 	CheckSetupKnown func() error
 	// HasOlderNode reports whether some node may run a release before 1.1.0; nil: none does.
 	HasOlderNode func() bool
+	// HasNodeBefore13 is the same for release 1.3.0.
+	HasNodeBefore13 func() bool
 	// Rates limits the requests of API keys; nil: there is no limit.
 	Rates       *access.Rates
 	Grants      Grants
