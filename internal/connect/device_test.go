@@ -322,22 +322,24 @@ func TestMeaningOfPollAnswers(t *testing.T) {
 	const i = 5 * time.Second
 	patient := failureOf("http_503")
 	patient.RetryAfter = time.Minute
+	explained := &model.Failure{Class: model.Terminal, Code: "invalid_request", Message: "two resources"}
 	for name, tc := range map[string]struct {
 		err      error
 		failures int
 		want     pollResult
 	}{
-		"tokens":               {nil, 3, pollResult{stepDone, "", i, i, 0}},
-		"not yet":              {failureOf("authorization_pending"), 3, pollResult{"", "", i, i, 0}},
-		"too fast":             {failureOf("slow_down"), 0, pollResult{"", "", 2 * i, 2 * i, 0}},
-		"no answer":            {failureOf("timeout"), 0, pollResult{"", "", i, 2 * i, 1}},
-		"no answer, again":     {failureOf("timeout"), 2, pollResult{"", "", i, 8 * i, 3}},
-		"no answer for long":   {failureOf("timeout"), 90, pollResult{"", "", i, 32 * i, 91}},
-		"later, please":        {patient, 0, pollResult{"", "", i, time.Minute, 1}},
-		"a proxy's page":       {failureOf("html_answer"), 0, pollResult{"", "", i, 2 * i, 1}},
-		"pages only":           {failureOf("html_answer"), maxUnexpected - 1, pollResult{stepFailed, "html_answer", i, i, 0}},
-		"the integration went": {model.ErrNotFound, 0, pollResult{stepFailed, "no_integration", i, i, 0}},
-		"a store's fault":      {errAny, 0, pollResult{"", "", i, 2 * i, 1}},
+		"tokens":               {nil, 3, pollResult{stepDone, "", "", i, i, 0}},
+		"not yet":              {failureOf("authorization_pending"), 3, pollResult{"", "", "", i, i, 0}},
+		"too fast":             {failureOf("slow_down"), 0, pollResult{"", "", "", 2 * i, 2 * i, 0}},
+		"no answer":            {failureOf("timeout"), 0, pollResult{"", "", "", i, 2 * i, 1}},
+		"no answer, again":     {failureOf("timeout"), 2, pollResult{"", "", "", i, 8 * i, 3}},
+		"no answer for long":   {failureOf("timeout"), 90, pollResult{"", "", "", i, 32 * i, 91}},
+		"later, please":        {patient, 0, pollResult{"", "", "", i, time.Minute, 1}},
+		"a proxy's page":       {failureOf("html_answer"), 0, pollResult{"", "", "", i, 2 * i, 1}},
+		"pages only":           {failureOf("html_answer"), maxUnexpected - 1, pollResult{stepFailed, "html_answer", "", i, i, 0}},
+		"the integration went": {model.ErrNotFound, 0, pollResult{stepFailed, "no_integration", "", i, i, 0}},
+		"refused for good":     {explained, 0, pollResult{stepFailed, "invalid_request", "two resources", i, i, 0}},
+		"a store's fault":      {errAny, 0, pollResult{"", "", "", i, 2 * i, 1}},
 	} {
 		if got := judgePoll(tc.err, i, tc.failures); got != tc.want {
 			t.Errorf("%s: %+v, want %+v", name, got, tc.want)

@@ -202,6 +202,8 @@ func (c *Connect) poll(ctx context.Context, name string, r *record) (model.Grant
 type pollResult struct {
 	step   step // stepStarted: poll again
 	reason string
+	// message is the provider's own explanation of a failure.
+	message string
 
 	interval time.Duration // from now on
 	wait     time.Duration // until the next poll
@@ -233,7 +235,7 @@ func judgePoll(err error, interval time.Duration, failures int) pollResult {
 		h.step, h.reason = stepExpired, f.Code
 		return h
 	case told && (f.Class == model.Terminal || f.Class == model.Misconfigured || f.Class == model.Unrecognised && failures+1 >= maxUnexpected):
-		h.step, h.reason = stepFailed, clean(f.Code)
+		h.step, h.reason, h.message = stepFailed, clean(f.Code), f.Message
 		return h
 	}
 	h.failures = failures + 1
@@ -278,7 +280,9 @@ func (p *poller) decided(name string, r *record, h pollResult, grant model.Grant
 		case stepExpired:
 			return true, []model.Event{r.event(model.EventLinkExpired, h.reason)}, nil
 		default:
-			return true, []model.Event{r.event(model.EventLinkFailed, h.reason)}, nil
+			event := r.event(model.EventLinkFailed, h.reason)
+			event.ProviderMessage = h.message
+			return true, []model.Event{event}, nil
 		}
 	})
 	if err != nil { // the account has the result; at the next poll the provider refuses the used code

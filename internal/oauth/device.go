@@ -4,6 +4,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"net/http"
+	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -95,6 +98,23 @@ func classifyDeviceError(err error) error {
 		f.Class, f.Code = model.Terminal, model.DeviceDenied
 	case model.DeviceDenied, model.DeviceExpired:
 		f.Class = model.Terminal
+	default:
+		if isFinalRefusal(f) {
+			f.Class = model.Terminal
+		}
 	}
 	return f
+}
+
+// errorCodeForm matches what looks like an OAuth error code, unlike a gateway's "Forbidden".
+var errorCodeForm = regexp.MustCompile(`^[A-Za-z0-9]+(_[A-Za-z0-9]+)+$`)
+
+// isFinalRefusal reports whether the server has answered a poll with an error code that has no class. Polling must
+// stop then (RFC 8628 section 3.5).
+func isFinalRefusal(f *model.Failure) bool {
+	isJudged := slices.Contains([]int{http.StatusOK, http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden}, f.Status)
+	isUnread := slices.Contains([]string{codeLost, codeTooLate, model.CodeProxy, model.CodeAnswerTooLong}, f.Code)
+	isServersCode := errorCodeForm.MatchString(f.Code) && !isUnread && !strings.HasSuffix(f.Code, "_answer") // See [fallbackErrorCode].
+	mayPass := f.Code == "server_error" || strings.Contains(strings.ToLower(f.Code), "pending")
+	return f.Class == model.Unrecognised && isJudged && isServersCode && !mayPass
 }

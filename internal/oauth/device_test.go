@@ -1,6 +1,7 @@
 package oauth
 
 import (
+	"errors"
 	"net/url"
 	"strings"
 	"testing"
@@ -70,6 +71,33 @@ func TestDevicePollSaysHowThePersonHasDecided(t *testing.T) {
 	want := url.Values{"grant_type": {grantDeviceCode}, "device_code": {"d"}, "client_id": {"the-client"}}
 	if err != nil || g.RefreshToken.Reveal() != "r" || seen != "https://p.example/token "+want.Encode() {
 		t.Errorf("%+v, %v, sent %s", g, err, seen)
+	}
+}
+
+func TestAPollThatIsRefusedWithAnErrorCodeIsFinal(t *testing.T) {
+	for _, c := range []struct {
+		status int
+		body   string
+		final  bool
+	}{
+		{400, `{"error":"invalid_request","error_codes":[28000]}`, true},
+		{400, `{"error":"invalid_scope"}`, true},
+		{400, `{"error":"bad_verification_code"}`, true},
+		{403, `{"error":"org_internal"}`, true},
+		{200, `{"error":"incorrect_device_code"}`, true},
+		{400, `{"error":"approval_pending"}`, false},
+		{400, `{"error":"temporarily_unavailable"}`, false},
+		{401, `{"error":"server_error"}`, false},
+		{403, `{"message":"Forbidden"}`, false},
+		{403, `<html>Blocked</html>`, false},
+		{404, `{"error":"not_found"}`, false},
+		{429, `{"error":"too_many"}`, false},
+		{500, `{"error":"invalid_request"}`, false},
+	} {
+		_, err := New(answering(c.status, c.body, nil), Options{}).DevicePoll(t.Context(), deviceRegistration(), model.NewSecret("the-device-code"))
+		if f, ok := errors.AsType[*model.Failure](err); !ok || (f.Class == model.Terminal) != c.final {
+			t.Errorf("%d %s: %v", c.status, c.body, err)
+		}
 	}
 }
 
