@@ -72,6 +72,7 @@ const (
 // ends. When begin returns nil, the refresh may already be over and the callers answered.
 func (a *account) begin(u health.Urgency) error {
 	u.LacksToken = a.wantsEarlyRetry()
+	u.Reported = u.Reported || a.rec.Schedule.GrantCheck.IsPending()
 	if j := a.job; j != nil {
 		j.scheduled = j.scheduled || !u.Urgent
 		if u.Urgent && !j.hasOwnClaim() {

@@ -57,6 +57,9 @@ func (a *account) checkIfNeeded() (goesOn bool, err error) {
 	if err := a.checkPaused(); err != nil {
 		return false, err
 	}
+	if a.rec.Schedule.GrantCheck.IsPending() {
+		return a.probeGrant()
+	}
 	in := a.integration()
 	if a.rec.AwaitsRetry() && !in.MayRetry(a.rec) { // An edit has removed the check.
 		return false, a.apply(func(d *protocol.Draft) { d.Plan(&d.After) })
@@ -85,11 +88,19 @@ func (a *account) beginCheck(c *check) error {
 
 // admitted asks the provider, unless something has changed while the check waited for its permit.
 func (c *check) admitted(a *account) {
-	if rec := a.rec; !rec.MayRefresh() || rec.Renews() || a.checkPaused() != nil || c.permit.Check() != nil {
+	rec := a.rec
+	if !rec.MayRefresh() || rec.Renews() || a.checkPaused() != nil || c.permit.Check() != nil {
 		c.end(a.shard, a.ref, true)
-	} else {
-		a.sys.call(func() { c.ask(a.shard, rec) })
+		return
 	}
+	if c.IsGrantCheck && !rec.Schedule.GrantCheck.Begun {
+		if err := a.apply((*protocol.Draft).BeginGrantCheck); err != nil {
+			c.permit.Release()
+			a.endTask(err)
+			return
+		}
+	}
+	a.sys.call(func() { c.ask(a.shard, rec) })
 }
 
 // ask runs beside the actor.

@@ -103,6 +103,7 @@ func (a *account) commit(d *protocol.Draft) error {
 		return nil
 	}
 	sys.counters.countChange(change)
+	a.countGrantCheck(d)
 	after := change.After
 	if after.Credential.Generation != a.rec.Credential.Generation && after.Renews() {
 		a.shard.newTokens.Add(time.Now())

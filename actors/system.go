@@ -128,8 +128,7 @@ type System struct {
 	firstRefreshes     schedule.FirstRefreshes
 	uses               uses
 	streaks            streaks
-	grantChecks        streaks // see checkgrant.go
-	delayedChecks      delayedChecks
+	grantChecks        streaks  // see checkgrant.go
 	inspections        sync.Map // from a model.Ref to the channel on which InspectRefresh waits for the answer
 	journal            Journal
 	policy             Policy

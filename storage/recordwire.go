@@ -228,6 +228,9 @@ func (m *message) account(a *model.Account) {
 	m.otherGrants(&a.OtherGrants)
 	m.flag(84, a.Replaced)
 	m.flag(85, a.OtherGrants.Complete)
+	m.time(86, a.Schedule.GrantCheck.At)
+	m.number(87, a.Schedule.GrantCheck.Generation)
+	m.flag(88, a.Schedule.GrantCheck.Begun)
 }
 
 func (m *message) otherGrants(g *model.OtherGrants) {

@@ -38,6 +38,9 @@ func ticketOf(r *Request) ticket {
 	if a.Schedule.Resting { // Nobody needs its token, so it can always let a copy go first.
 		t.expires = time.Time{}
 	}
+	if a.Schedule.GrantCheck.IsPending() { // A notice has moved the entry, so a copy does not have that time.
+		t.due = time.Time{}
+	}
 	if !t.proven && a.Schedule.Failures > 0 { // Each failure has moved UpdatedAt.
 		t.obtained = a.CreatedAt
 	}

@@ -67,7 +67,7 @@ type Request struct {
 // Urgency says who waits for a request. The zero value is that of the schedule.
 type Urgency struct {
 	Urgent       bool // a caller waits
-	Reported     bool // the caller says that the provider's API has refused the access token
+	Reported     bool // a caller says that the API has refused the access token, or a notice that the grant is revoked
 	LacksToken   bool // the caller has no valid token, and the request may be an early retry
 	SkipsBackoff bool // the account's own back-off is not over yet
 }

@@ -19,6 +19,8 @@ type Check struct {
 	Reported bool           // a caller says that the API has refused the credential
 	Unproven bool           // other customers may still show that a refusal is not this account's fault
 	Recheck  schedule.Recheck
+	// IsGrantCheck is set if the request was sent for the account's [model.GrantCheck].
+	IsGrantCheck bool
 }
 
 // SettleCheck decides what a check means for the account. Only the refusal of the credential itself counts,
@@ -34,6 +36,9 @@ func (d *Draft) SettleCheck(c Check) {
 	}
 	if !rec.Kind.Refreshes() && c.Asked.After(rec.LastCheck.At) {
 		a.LastCheck = model.Check{At: c.Asked.UTC(), Result: result}
+	}
+	if c.IsGrantCheck && a.Schedule.GrantCheck.IsPending() {
+		d.settleProbe(f)
 	}
 	confirm := schedule.InMinutes
 	// Only a report or an operator has a refused credential checked again so soon.
@@ -89,8 +94,7 @@ func (d *Draft) settleFailedRetry(c Check) {
 		return
 	}
 	a.Schedule.Failures++
-	mayBeFailedLogin := f.Status != 0 && d.Integration.ChecksPassword()
-	if health.IsOutage(f) && !mayBeFailedLogin && a.Schedule.Failures <= maxRetryFailures {
+	if health.IsOutage(f) && !d.mayBeFailedLogin(f) && a.Schedule.Failures <= maxRetryFailures {
 		d.PlanAfterFailure(a, f, false, false)
 		return
 	}
@@ -98,6 +102,11 @@ func (d *Draft) settleFailedRetry(c Check) {
 	d.Step(refusal.Event{Kind: refusal.CheckConfirmed, Asked: c.Asked.UTC(), Retryable: true})
 	d.Plan(a)
 	d.Line(model.WhatTokenRefused, "", "the provider has not accepted "+CredentialName(a)+" in a retry: "+f.Detail)
+}
+
+// mayBeFailedLogin reports whether the provider may count a failed check against a person's password.
+func (d *Draft) mayBeFailedLogin(f *model.Failure) bool {
+	return f.Status != 0 && d.Integration.ChecksPassword()
 }
 
 // learnIdentity stores whose credential the account holds, if a check tells. An import does not ask

@@ -26,6 +26,7 @@ func (d *Draft) Claim(boot string, term uint64) *model.Claim {
 		}
 	}
 	d.After.Claim, d.After.Schedule.Logins = c, model.AddLogin(d.Rec.Schedule.Logins, d.Integration.Entry.LoginsPerHour, d.Now)
+	d.BeginGrantCheck()
 	d.PlanAfterClaim(&d.After)
 	return c
 }

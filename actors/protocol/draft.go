@@ -3,7 +3,7 @@
 //
 // A refresh is a claim (claim.go), one request (attempts.go), an answer in the node's journal (answer.go,
 // entry.go) and an outcome (settle.go, failure.go, narrow.go). check.go and expiry.go are about credentials that
-// grantd cannot replace.
+// grantd cannot replace, and grantcheck.go about the check after an uninstall notice.
 package protocol
 
 import (
@@ -103,6 +103,7 @@ func (d *Draft) Finish() {
 	}
 	a.Handover.DropOutdatedProgress()
 	d.dropOutdatedCalls()
+	d.dropOutdatedGrantCheck()
 	a.Description = a.CurrentDescription()
 	d.updateUsability()
 	if a.Refusal.State == model.RefusalRetrying && a.Schedule.NextRefreshAt.IsZero() {

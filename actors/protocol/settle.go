@@ -145,6 +145,7 @@ func (s *settlement) succeed(rec *model.Account, ans *Answer) {
 	}
 	a.Credential.LastRefreshAt = ans.At
 	a.Schedule.Failures = 0
+	s.settleGrantCheck(ans)
 	s.Step(refusal.Event{Kind: refusal.Accepted})
 	if ans.Narrow != nil {
 		s.keepDefaultToken(rec, ans.Narrow)

@@ -56,11 +56,11 @@ const checkOverdueAfter = time.Hour
 
 // Next returns what is next for an account. That is never before its entry.
 func (p *Planner) Next(a *model.Account) Task {
-	entry := a.Schedule.NextRefreshAt
+	entry, hasGrantCheck := a.Schedule.NextRefreshAt, a.Schedule.GrantCheck.IsPending()
 	switch {
 	case entry.IsZero() || !a.MayRefresh():
 		return Task{}
-	case a.RetryWork() == model.WorkCheck:
+	case a.RetryWork() == model.WorkCheck, !a.Kind.Refreshes() && hasGrantCheck:
 		return Task{Work: model.WorkCheck, At: entry}
 	case !a.Kind.Refreshes() && ChecksKeys(p.Integration) && p.Now.Sub(entry) > checkOverdueAfter:
 		return Task{Work: model.WorkCheck, At: p.Now.Add(p.drawn(p.Policy.VerifyEvery))}
@@ -73,7 +73,7 @@ func (p *Planner) Next(a *model.Account) Task {
 	task.At = instant.Max(task.At, entry)
 	switch {
 	case !a.LacksRefreshToken():
-	case a.CanServe(0, p.Now) && !a.Refusal.Since.IsZero():
+	case a.CanServe(0, p.Now) && (hasGrantCheck || !a.Refusal.Since.IsZero()):
 		task.Work = model.WorkCheck
 	case !a.CanServe(0, p.Now) && p.ClockDoubt > 0:
 		return Task{model.WorkExpiry, instant.Max(task.At, p.Now.Add(p.ClockDoubt)), model.CauseClockJump}

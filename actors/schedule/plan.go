@@ -151,7 +151,7 @@ func (p *Planner) PlanAfterCheck(a *model.Account, when Recheck, f *model.Failur
 	waits := [...]time.Duration{Daily: p.aboutDaily(), InHalfDay: p.Policy.VerifyEvery / 2, InMinutes: 5*time.Minute + p.drawn(5*time.Minute), Soonest: ConfirmationGap}
 	at := p.notBeforeRetryAfter(waits[when], f)
 	if !a.Kind.Refreshes() {
-		a.Schedule.NextRefreshAt = p.nextCheck(a, at)
+		a.Schedule.NextRefreshAt = instant.Sooner(p.nextCheck(a, at), p.grantCheckAt(a))
 		return
 	}
 	p.Plan(a)

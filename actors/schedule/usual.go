@@ -10,7 +10,12 @@ import (
 )
 
 // usual returns the entry of an account whose last request has not failed; zero: it needs none.
-func (p *Planner) usual(a *model.Account, unused bool) (at time.Time) {
+func (p *Planner) usual(a *model.Account, unused bool) time.Time {
+	return instant.Sooner(p.routine(a, unused), p.grantCheckAt(a))
+}
+
+// routine is [Planner.usual] without a grant check.
+func (p *Planner) routine(a *model.Account, unused bool) (at time.Time) {
 	e := &p.Integration.Entry
 	switch {
 	case a.Refusal.State == model.RefusalRecovering && !a.Handover.Observed:

@@ -76,8 +76,8 @@ type AccountOperations interface {
 	// NoteRevoked puts the account into needs_reauth because the provider has revoked its grant, unless
 	// [RevocationNotice.Judge] finds a reason not to. It can be repeated.
 	NoteRevoked(ctx context.Context, ref Ref, n RevocationNotice) (NoticeResult, error)
-	// CheckGrant begins to ask the provider whether the account's grant still works, by a refresh or a check, and does
-	// not wait for the answer. It can be repeated: such requests are bounded in rate for each account.
+	// CheckGrant stores that the provider is to be asked whether the account's grant still works, by a refresh or a
+	// check, and does not wait for the answer. It can be repeated: such requests are bounded in rate for each account.
 	CheckGrant(ctx context.Context, ref Ref) (NoticeResult, error)
 	// NoteScopeRefusal adds the scopes to those that the account lacks.
 	NoteScopeRefusal(ctx context.Context, ref Ref, r ScopeRefusal) error

@@ -16,7 +16,22 @@ type Schedule struct {
 	UsedUntil time.Time
 	// Resting is set if the schedule lets the access token expire, because nobody has used the account lately.
 	Resting bool
+	// GrantCheck is zero unless the provider still has to be asked whether the grant works.
+	GrantCheck GrantCheck
 }
+
+// GrantCheck is a check that [AccountOperations.CheckGrant] has promised, for example after an uninstall notice.
+type GrantCheck struct {
+	At time.Time // when it is due
+	// Generation is that of the credential which the last notice puts in doubt.
+	Generation uint64
+	// Begun is set if a request has begun since the last notice. The provider may have answered an earlier request
+	// before the uninstall, so only such a request completes the check.
+	Begun bool
+}
+
+// IsPending reports whether there is a check to make.
+func (c GrantCheck) IsPending() bool { return !c.At.IsZero() }
 
 func (s Schedule) clone() Schedule {
 	s.Logins = slices.Clone(s.Logins)

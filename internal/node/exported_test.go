@@ -57,6 +57,7 @@ var ofCluster = map[string]string{
 	"Schedule.Logins":              "like Failures",
 	"Schedule.UsedUntil":           "an imported account counts as just used",
 	"Schedule.Resting":             "like UsedUntil",
+	"Schedule.GrantCheck":          "it was promised by this cluster",
 	"Refusal":                      "like Failures",
 	"Imports":                      "it is about imports into this cluster",
 	"Handover.HandedBackAt":        "a hand-back is of this cluster",

@@ -57,6 +57,11 @@ func (m *marketplaces) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		customer = "I-" + strings.TrimSuffix(path, "/access_tokens")
 	} else if token, ok := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); ok {
 		customer = token
+	} else if token := r.PostFormValue("token"); token != "" {
+		customer = "revoked " + token
+	}
+	if strings.HasPrefix(r.PostFormValue("code"), "slow-") {
+		time.Sleep(3 * time.Second)
 	}
 	m.mu.Lock()
 	m.requests[customer]++
@@ -266,12 +271,27 @@ func TestUndatedNoticeEndsOnlyWhatTheProviderRefuses(t *testing.T) {
 		}
 		r.wantActive("kept/code kept/crm kept/shop")
 
-		// Pipedrive has to repeat a notice that grantd can neither check nor delay.
+		// A notice during a pause is checked afterwards.
 		if _, err := r.core.Registry.Integrations.PauseIntegration(within(t, time.Minute), "pipedrive", ""); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Second)
-		pipedrive("2", http.StatusServiceUnavailable)
+		r.uninstall("C-2")
+		pipedrive("2", http.StatusNoContent)
+		time.Sleep(5 * time.Minute)
+		r.wantActive("kept/code kept/crm kept/shop")
+		if _, err := r.core.Registry.Integrations.ResumeIntegration(within(t, time.Minute), "pipedrive"); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(time.Minute)
+		r.wantActive("kept/code kept/shop")
+
+		// Pipedrive has to repeat a notice that grantd cannot check.
+		consent(t, r.core, "pipedrive", "observed/crm", "C-3")
+		if _, err := r.core.Accounts().HandBack(within(t, time.Minute), model.Ref{Tenant: "observed", ID: "crm"}); err != nil {
+			t.Fatal(err)
+		}
+		pipedrive("3", http.StatusServiceUnavailable)
 	})
 }
 

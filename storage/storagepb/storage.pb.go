@@ -588,8 +588,12 @@ type AccountRecord struct {
 	RevokingOtherGrants bool              `protobuf:"varint,83,opt,name=revoking_other_grants,json=revokingOtherGrants,proto3" json:"revoking_other_grants,omitempty"`
 	Replaced            bool              `protobuf:"varint,84,opt,name=replaced,proto3" json:"replaced,omitempty"`                                                    // only in a revocation
 	OtherGrantsComplete bool              `protobuf:"varint,85,opt,name=other_grants_complete,json=otherGrantsComplete,proto3" json:"other_grants_complete,omitempty"` // belongs to model.OtherGrants
-	unknownFields       protoimpl.UnknownFields
-	sizeCache           protoimpl.SizeCache
+	// The next three fields are model.GrantCheck.
+	GrantCheckAt         *timestamppb.Timestamp `protobuf:"bytes,86,opt,name=grant_check_at,json=grantCheckAt,proto3" json:"grant_check_at,omitempty"`
+	GrantCheckGeneration uint64                 `protobuf:"varint,87,opt,name=grant_check_generation,json=grantCheckGeneration,proto3" json:"grant_check_generation,omitempty"`
+	GrantCheckBegun      bool                   `protobuf:"varint,88,opt,name=grant_check_begun,json=grantCheckBegun,proto3" json:"grant_check_begun,omitempty"`
+	unknownFields        protoimpl.UnknownFields
+	sizeCache            protoimpl.SizeCache
 }
 
 func (x *AccountRecord) Reset() {
@@ -1199,6 +1203,27 @@ func (x *AccountRecord) GetReplaced() bool {
 func (x *AccountRecord) GetOtherGrantsComplete() bool {
 	if x != nil {
 		return x.OtherGrantsComplete
+	}
+	return false
+}
+
+func (x *AccountRecord) GetGrantCheckAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.GrantCheckAt
+	}
+	return nil
+}
+
+func (x *AccountRecord) GetGrantCheckGeneration() uint64 {
+	if x != nil {
+		return x.GrantCheckGeneration
+	}
+	return 0
+}
+
+func (x *AccountRecord) GetGrantCheckBegun() bool {
+	if x != nil {
+		return x.GrantCheckBegun
 	}
 	return false
 }
@@ -2410,7 +2435,7 @@ const file_storage_proto_rawDesc = "" +
 	"conf_index\x18\x03 \x01(\x04R\tconfIndex\x12\x12\n" +
 	"\x04conf\x18\x04 \x01(\fR\x04conf\x12\x16\n" +
 	"\x06counts\x18\x0f \x01(\x04R\x06counts\x12#\n" +
-	"\raccount_index\x18\t \x01(\x04R\faccountIndexJ\x04\b\x05\x10\x06J\x04\b\x06\x10\aJ\x04\b\b\x10\tJ\x04\b\r\x10\x0eJ\x04\b\x0e\x10\x0fJ\x04\b\a\x10\b\"\xcc \n" +
+	"\raccount_index\x18\t \x01(\x04R\faccountIndexJ\x04\b\x05\x10\x06J\x04\b\x06\x10\aJ\x04\b\b\x10\tJ\x04\b\r\x10\x0eJ\x04\b\x0e\x10\x0fJ\x04\b\a\x10\b\"\xf0!\n" +
 	"\rAccountRecord\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12 \n" +
 	"\vintegration\x18\x02 \x01(\tR\vintegration\x12\x1a\n" +
@@ -2508,7 +2533,10 @@ const file_storage_proto_rawDesc = "" +
 	"\fother_grants\x18R \x03(\v21.grantd.storage.v1.AccountRecord.OtherGrantsEntryR\votherGrants\x122\n" +
 	"\x15revoking_other_grants\x18S \x01(\bR\x13revokingOtherGrants\x12\x1a\n" +
 	"\breplaced\x18T \x01(\bR\breplaced\x122\n" +
-	"\x15other_grants_complete\x18U \x01(\bR\x13otherGrantsComplete\x1a<\n" +
+	"\x15other_grants_complete\x18U \x01(\bR\x13otherGrantsComplete\x12@\n" +
+	"\x0egrant_check_at\x18V \x01(\v2\x1a.google.protobuf.TimestampR\fgrantCheckAt\x124\n" +
+	"\x16grant_check_generation\x18W \x01(\x04R\x14grantCheckGeneration\x12*\n" +
+	"\x11grant_check_begun\x18X \x01(\bR\x0fgrantCheckBegun\x1a<\n" +
 	"\x0eVariablesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a8\n" +
@@ -2725,36 +2753,37 @@ var file_storage_proto_depIdxs = []int32{
 	24, // 30: grantd.storage.v1.AccountRecord.retry_operator_at:type_name -> google.protobuf.Timestamp
 	24, // 31: grantd.storage.v1.AccountRecord.refusal_believed_at:type_name -> google.protobuf.Timestamp
 	22, // 32: grantd.storage.v1.AccountRecord.other_grants:type_name -> grantd.storage.v1.AccountRecord.OtherGrantsEntry
-	24, // 33: grantd.storage.v1.UsabilityRecord.since:type_name -> google.protobuf.Timestamp
-	24, // 34: grantd.storage.v1.UsabilityRecord.calls_since:type_name -> google.protobuf.Timestamp
-	24, // 35: grantd.storage.v1.UsabilityRecord.held_until:type_name -> google.protobuf.Timestamp
-	24, // 36: grantd.storage.v1.UsabilityRecord.recoveries_refill_at:type_name -> google.protobuf.Timestamp
-	9,  // 37: grantd.storage.v1.UsabilityRecord.refused_tokens:type_name -> grantd.storage.v1.RefusedTokenRecord
-	24, // 38: grantd.storage.v1.RefusedTokenRecord.first_at:type_name -> google.protobuf.Timestamp
-	24, // 39: grantd.storage.v1.RefusedTokenRecord.last_at:type_name -> google.protobuf.Timestamp
-	11, // 40: grantd.storage.v1.CallsRecord.failures:type_name -> grantd.storage.v1.CallFailureRecord
-	24, // 41: grantd.storage.v1.CallsRecord.since:type_name -> google.protobuf.Timestamp
-	24, // 42: grantd.storage.v1.CallsRecord.succeeded_at:type_name -> google.protobuf.Timestamp
-	24, // 43: grantd.storage.v1.CallsRecord.reset_at:type_name -> google.protobuf.Timestamp
-	24, // 44: grantd.storage.v1.CallsRecord.lines_refill_at:type_name -> google.protobuf.Timestamp
-	24, // 45: grantd.storage.v1.CallsRecord.follow_ups_refill_at:type_name -> google.protobuf.Timestamp
-	24, // 46: grantd.storage.v1.CallFailureRecord.first_at:type_name -> google.protobuf.Timestamp
-	24, // 47: grantd.storage.v1.CallFailureRecord.last_at:type_name -> google.protobuf.Timestamp
-	24, // 48: grantd.storage.v1.CallFailureRecord.ended_at:type_name -> google.protobuf.Timestamp
-	24, // 49: grantd.storage.v1.ClaimRecord.at:type_name -> google.protobuf.Timestamp
-	24, // 50: grantd.storage.v1.LineRecord.at:type_name -> google.protobuf.Timestamp
-	24, // 51: grantd.storage.v1.EventRecord.at:type_name -> google.protobuf.Timestamp
-	23, // 52: grantd.storage.v1.EventRecord.labels:type_name -> grantd.storage.v1.EventRecord.LabelsEntry
-	14, // 53: grantd.storage.v1.DeliveryRecord.event:type_name -> grantd.storage.v1.EventRecord
-	24, // 54: grantd.storage.v1.DeliveryRecord.first_at:type_name -> google.protobuf.Timestamp
-	24, // 55: grantd.storage.v1.DeliveryRecord.last_at:type_name -> google.protobuf.Timestamp
-	24, // 56: grantd.storage.v1.DeliveryRecord.next_at:type_name -> google.protobuf.Timestamp
-	24, // 57: grantd.storage.v1.RevocationRecord.since:type_name -> google.protobuf.Timestamp
-	58, // [58:58] is the sub-list for method output_type
-	58, // [58:58] is the sub-list for method input_type
-	58, // [58:58] is the sub-list for extension type_name
-	58, // [58:58] is the sub-list for extension extendee
-	0,  // [0:58] is the sub-list for field type_name
+	24, // 33: grantd.storage.v1.AccountRecord.grant_check_at:type_name -> google.protobuf.Timestamp
+	24, // 34: grantd.storage.v1.UsabilityRecord.since:type_name -> google.protobuf.Timestamp
+	24, // 35: grantd.storage.v1.UsabilityRecord.calls_since:type_name -> google.protobuf.Timestamp
+	24, // 36: grantd.storage.v1.UsabilityRecord.held_until:type_name -> google.protobuf.Timestamp
+	24, // 37: grantd.storage.v1.UsabilityRecord.recoveries_refill_at:type_name -> google.protobuf.Timestamp
+	9,  // 38: grantd.storage.v1.UsabilityRecord.refused_tokens:type_name -> grantd.storage.v1.RefusedTokenRecord
+	24, // 39: grantd.storage.v1.RefusedTokenRecord.first_at:type_name -> google.protobuf.Timestamp
+	24, // 40: grantd.storage.v1.RefusedTokenRecord.last_at:type_name -> google.protobuf.Timestamp
+	11, // 41: grantd.storage.v1.CallsRecord.failures:type_name -> grantd.storage.v1.CallFailureRecord
+	24, // 42: grantd.storage.v1.CallsRecord.since:type_name -> google.protobuf.Timestamp
+	24, // 43: grantd.storage.v1.CallsRecord.succeeded_at:type_name -> google.protobuf.Timestamp
+	24, // 44: grantd.storage.v1.CallsRecord.reset_at:type_name -> google.protobuf.Timestamp
+	24, // 45: grantd.storage.v1.CallsRecord.lines_refill_at:type_name -> google.protobuf.Timestamp
+	24, // 46: grantd.storage.v1.CallsRecord.follow_ups_refill_at:type_name -> google.protobuf.Timestamp
+	24, // 47: grantd.storage.v1.CallFailureRecord.first_at:type_name -> google.protobuf.Timestamp
+	24, // 48: grantd.storage.v1.CallFailureRecord.last_at:type_name -> google.protobuf.Timestamp
+	24, // 49: grantd.storage.v1.CallFailureRecord.ended_at:type_name -> google.protobuf.Timestamp
+	24, // 50: grantd.storage.v1.ClaimRecord.at:type_name -> google.protobuf.Timestamp
+	24, // 51: grantd.storage.v1.LineRecord.at:type_name -> google.protobuf.Timestamp
+	24, // 52: grantd.storage.v1.EventRecord.at:type_name -> google.protobuf.Timestamp
+	23, // 53: grantd.storage.v1.EventRecord.labels:type_name -> grantd.storage.v1.EventRecord.LabelsEntry
+	14, // 54: grantd.storage.v1.DeliveryRecord.event:type_name -> grantd.storage.v1.EventRecord
+	24, // 55: grantd.storage.v1.DeliveryRecord.first_at:type_name -> google.protobuf.Timestamp
+	24, // 56: grantd.storage.v1.DeliveryRecord.last_at:type_name -> google.protobuf.Timestamp
+	24, // 57: grantd.storage.v1.DeliveryRecord.next_at:type_name -> google.protobuf.Timestamp
+	24, // 58: grantd.storage.v1.RevocationRecord.since:type_name -> google.protobuf.Timestamp
+	59, // [59:59] is the sub-list for method output_type
+	59, // [59:59] is the sub-list for method input_type
+	59, // [59:59] is the sub-list for extension type_name
+	59, // [59:59] is the sub-list for extension extendee
+	0,  // [0:59] is the sub-list for field type_name
 }
 
 func init() { file_storage_proto_init() }
