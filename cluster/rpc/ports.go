@@ -133,6 +133,8 @@ type Services struct {
 	Routed model.Accounts
 	Keys   Keys
 	Rates  *access.Rates // of requests with an API key; nil: no limit
+	// ExchangeFor finds the exchanges that are under way. It may be nil.
+	ExchangeFor access.ExchangeFor
 	// Took is told of the credentials that services have taken or changed. It must not block.
 	Took func(Taking)
 	// Integration says whether an integration exists, and whether grantd generates a value of its accounts.

@@ -250,7 +250,7 @@ func (c caller) end(ctx context.Context, r *rpcpb.Ref, how string) (*rpcpb.Respo
 	if revoke == model.RevokeAlways && !c.key.Everywhere() {
 		return nil, &refusal{rpcpb.Code_CODE_FORBIDDEN, "revoke=always may end grants of accounts that the API key does not see; use a key of all tenants"}
 	}
-	if err := c.key.CheckChange(ctx, c.v.Routed, ref); err != nil {
+	if err := c.key.CheckDisconnect(ctx, c.v.Routed, c.v.ExchangeFor, ref); err != nil {
 		return nil, err
 	}
 	return accountAnswer(c.v.Routed.Disconnect(ctx, ref, revoke))

@@ -11,13 +11,13 @@ import (
 
 // startExchanges lets applications hand over codes and tokens, and sweeps their records until ctx ends.
 func (core *Core) startExchanges(ctx context.Context) {
-	ledger := &exchange.Ledger{KV: linkKV{core.Member.KV(), core.host.KV()}, Node: core.name, Boot: core.boot, Logger: core.log}
+	core.ledger = &exchange.Ledger{KV: linkKV{core.Member.KV(), core.host.KV()}, Node: core.name, Boot: core.boot, Logger: core.log}
 	core.exchanger = exchange.NewLeader(exchange.Config{
-		Ledger: ledger, Integrations: core.Registry.Integrations, Actors: core.Actors, Accounts: connectAccounts{core}, Provider: core.grants,
+		Ledger: core.ledger, Integrations: core.Registry.Integrations, Actors: core.Actors, Accounts: connectAccounts{core}, Provider: core.grants,
 		Profiles: core.Registry.Profiles, Endings: core.Registry.Jobs, CheckImport: core.checkImport, Quiet: core.Quiet, Logger: core.log,
 		Reinstall: core.Connect.Reinstall, AwaitTurn: core.Connect.AwaitTurn,
 	})
-	core.background.Go(func() { ledger.Sweep(ctx, core.Member.LeadsMeta) })
+	core.background.Go(func() { core.ledger.Sweep(ctx, core.Member.LeadsMeta) })
 }
 
 // CheckGrant implements exchange.Accounts.

@@ -24,7 +24,7 @@ func (core *Core) startOffboarding(ctx context.Context, c CoreConfig) {
 			ToolNames:    core.Registry.ToolNames,
 			Keysets:      core.Registry.Keysets,
 		},
-		Keys: tenantKeys{core}, Copies: copies{core},
+		Keys: tenantKeys{core}, Copies: copies{core}, IsExchanging: core.isExchanging,
 		DeleteLinks: core.Connect.DeleteLinks, Leads: core.Member.LeadsMeta, Logger: c.Logger,
 	})
 	core.Member.KV().OnChange(func(keys []string) {
@@ -34,6 +34,14 @@ func (core *Core) startOffboarding(ctx context.Context, c CoreConfig) {
 	})
 	core.background.Go(func() { core.Offboarding.Run(ctx) })
 	core.background.Go(func() { core.purgeFiles(ctx) })
+}
+
+// isExchanging implements offboarding.Config.IsExchanging.
+func (core *Core) isExchanging(ctx context.Context, tenant, user string) (bool, error) {
+	if err := core.Member.CatchUp(ctx); err != nil {
+		return false, err
+	}
+	return core.ledger.IsExchanging(tenant, user)
 }
 
 // tenantKeys implements offboarding.Keys.

@@ -145,7 +145,7 @@ func (l *Leader) exchangeExclusively(ctx context.Context, e *request) (model.Exc
 	defer cancel()
 	asking, cancelAsking := context.WithTimeout(ctx, providerTimeout)
 	defer cancelAsking()
-	claim, err := l.cfg.Ledger.claimAccount(asking, e.Ref, first.endangered())
+	claim, err := l.cfg.Ledger.claimAccount(asking, &first.into, first.endangered())
 	if err != nil {
 		return model.Exchanged{}, err
 	}

@@ -47,8 +47,8 @@ type KV interface {
 }
 
 // Ledger records which codes are used, and for which accounts an exchange is under way. It is in the meta group,
-// because a code may come again for an account of another shard, and an account may not exist yet. Its records have
-// only hashes, so a deletion has nothing to erase there.
+// because a code may come again for an account of another shard, and an account may not exist yet. Its records name
+// codes, accounts and their owners only by hashes, so a deletion has nothing to erase there.
 type Ledger struct {
 	KV KV
 	// Node is this node's name, and Boot is unique to this start of its process.
@@ -70,6 +70,11 @@ type record struct {
 	Endangers uint64 `json:"endangers,omitempty"`
 	// Over is set if the claim of an account stays only for the sake of Endangers.
 	Over bool `json:"over,omitempty"`
+	// Tenant and User are the hashes of the account's owners, and Integration is that of the exchange. Only the claim
+	// of an account has them.
+	Tenant      string `json:"tenant,omitempty"`
+	User        string `json:"user,omitempty"`
+	Integration string `json:"integration,omitempty"`
 }
 
 // claim is a record that this process has written.
@@ -86,20 +91,23 @@ func codeKey(in *integration.Integration, code model.Secret) string {
 
 func accountKey(ref model.Ref) string { return keyOf("account", ref.Tenant, ref.ID) }
 
-func keyOf(parts ...string) string {
+func keyOf(parts ...string) string { return prefix + hashOf(parts...) }
+
+func hashOf(parts ...string) string {
 	sum := sha256.Sum256([]byte(strings.Join(parts, "\x00")))
-	return prefix + base64.RawURLEncoding.EncodeToString(sum[:])
+	return base64.RawURLEncoding.EncodeToString(sum[:])
 }
 
 // claimAccount keeps other nodes from an exchange for the account. A shard's former leader may still wait for the
 // provider, and would then replace a newer grant with one that has ended.
-func (l *Ledger) claimAccount(ctx context.Context, ref model.Ref, endangers uint64) (claim, error) {
-	return l.claim(ctx, accountKey(ref), endangers, func(held record) error {
-		isProcessGone := held.Node == l.Node && held.Boot != l.Boot
-		if held.Over || isProcessGone || time.Since(held.At) > claimLifetime {
-			return nil
+func (l *Ledger) claimAccount(ctx context.Context, into *model.Import, endangers uint64) (claim, error) {
+	tenant := into.Ref.Tenant
+	r := record{Endangers: endangers, Tenant: ownerHash(tenant, ""), User: ownerHash(tenant, into.User), Integration: into.Integration}
+	return l.claim(ctx, accountKey(into.Ref), r, func(held record) error {
+		if l.isUnderWay(held) {
+			return errClaimed
 		}
-		return errClaimed
+		return nil
 	})
 }
 
@@ -108,7 +116,7 @@ func (l *Ledger) claimCode(ctx context.Context, key string) (claim, error) {
 	if l.count.Load() >= maxRecords {
 		return claim{}, errFull
 	}
-	c, err := l.claim(ctx, key, 0, func(record) error { return errCodeUsed })
+	c, err := l.claim(ctx, key, record{}, func(record) error { return errCodeUsed })
 	if err == nil {
 		l.count.Add(1)
 	}
@@ -116,10 +124,11 @@ func (l *Ledger) claimCode(ctx context.Context, key string) (claim, error) {
 }
 
 // claim writes a record. If the key has one already, mayReplace decides.
-func (l *Ledger) claim(ctx context.Context, key string, endangers uint64, mayReplace func(held record) error) (claim, error) {
+func (l *Ledger) claim(ctx context.Context, key string, r record, mayReplace func(held record) error) (claim, error) {
 	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()
-	c := claim{key: key, record: record{ID: model.NewID(), Node: l.Node, Boot: l.Boot, At: time.Now().UTC(), Endangers: endangers}}
+	r.ID, r.Node, r.Boot, r.At = model.NewID(), l.Node, l.Boot, time.Now().UTC()
+	c := claim{key: key, record: r}
 	err := persist(ctx, func() error {
 		held, rev, err := l.read(key)
 		switch {

@@ -56,6 +56,9 @@ type Config struct {
 	Copies Copies
 	// DeleteLinks deletes the connect links of a tenant or, if user is not empty, of that user of it.
 	DeleteLinks func(ctx context.Context, tenant, user string) error
+	// IsExchanging reports whether an exchange may be under way for a tenant or, if user is not empty, for that user of
+	// it. Such an exchange discards its grant once a deletion has begun. Nil means that there are no exchanges.
+	IsExchanging func(ctx context.Context, tenant, user string) (bool, error)
 	// Leads reports whether this node leads the meta group. It does not block.
 	Leads  func() bool
 	Logger *slog.Logger
@@ -69,6 +72,9 @@ type Offboarding struct {
 
 // New returns an Offboarding. One goroutine must call [Offboarding.Run].
 func New(c Config) *Offboarding {
+	if c.IsExchanging == nil {
+		c.IsExchanging = func(context.Context, string, string) (bool, error) { return false, nil }
+	}
 	return &Offboarding{Config: c, wake: make(chan struct{}, 1), wakeErasures: make(chan struct{}, 1)}
 }
 

@@ -17,6 +17,17 @@ func (o *Offboarding) remove(ctx context.Context, j jobs.Job, w *work) error {
 	if w.grants == nil {
 		w.startPass()
 	}
+	if !w.exchangesOver { // Such an exchange may still store an account, or seal a grant that it discards.
+		isExchanging, err := o.IsExchanging(ctx, j.Tenant, j.User)
+		if err != nil {
+			return err
+		}
+		if isExchanging {
+			w.rest()
+			return nil
+		}
+		w.exchangesOver = true
+	}
 	page, err := o.page(ctx, j, w.after)
 	if err != nil {
 		return err
@@ -121,8 +132,12 @@ func (o *Offboarding) finish(ctx context.Context, j jobs.Job, w *work) error {
 	return o.advance(ctx, j, emptied)
 }
 
-// exists reports whether there is anything of a tenant.
+// exists reports whether there is anything of a tenant. An exchange stores its account before it finishes, so
+// exchanges are looked for first.
 func (o *Offboarding) exists(ctx context.Context, tenant string) (bool, error) {
+	if isExchanging, err := o.IsExchanging(ctx, tenant, ""); isExchanging || err != nil {
+		return isExchanging, err
+	}
 	for _, k := range o.Owned.APIKeys.All() {
 		if k.Tenant == tenant {
 			return true, nil
@@ -146,8 +161,11 @@ func (o *Offboarding) exists(ctx context.Context, tenant string) (bool, error) {
 	return len(page.Accounts) > 0, err
 }
 
-// userExists reports whether the user of a deletion has an API key or an account.
+// userExists reports whether the user of a deletion has an exchange under way, an API key or an account.
 func (o *Offboarding) userExists(ctx context.Context, j jobs.Job) (bool, error) {
+	if isExchanging, err := o.IsExchanging(ctx, j.Tenant, j.User); isExchanging || err != nil {
+		return isExchanging, err
+	}
 	for _, k := range o.Owned.APIKeys.All() {
 		if k.Tenant == j.Tenant && k.User == j.User {
 			return true, nil

@@ -32,6 +32,8 @@ const (
 type work struct {
 	pace *rate.Limiter
 	next time.Time // of the next step
+	// exchangesOver is set once a deletion has found no exchange under way. No new one can begin during it.
+	exchangesOver bool
 
 	// The present pass over the job's accounts.
 	after   model.Ref

@@ -210,7 +210,7 @@ func (a *api) disconnect(req *request) error {
 	case revoke == model.RevokeAlways && !req.key.Everywhere():
 		return &problem{kind: kindForbidden, detail: "revoke=always may end grants of accounts that this API key does not see. Use a key of all tenants, integrations and accounts."}
 	}
-	if err := req.checkChange(ref); err != nil {
+	if err := req.key.CheckDisconnect(&req.ctx, a.Accounts, a.ExchangeFor, ref); err != nil {
 		return err
 	}
 	account, err := a.Accounts.Disconnect(&req.ctx, ref, revoke)

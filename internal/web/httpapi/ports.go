@@ -167,6 +167,8 @@ type Deps struct {
 	Audit  Audit
 	// Exchange has the leader of the account's shard exchange a code or a token that is checked.
 	Exchange func(ctx context.Context, e model.Exchange) (model.Exchanged, error)
+	// ExchangeFor finds the exchanges that are under way. It may be nil.
+	ExchangeFor access.ExchangeFor
 	// CheckIntegration compares an integration's entry with what the provider does for one account.
 	CheckIntegration func(ctx context.Context, integration string, r wire.NewIntegrationCheck) (wire.IntegrationCheck, error)
 	// SignIn lets people sign in to the dashboard; nil: only API keys sign in.
