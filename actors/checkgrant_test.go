@@ -180,3 +180,21 @@ func TestADisconnectCancelsTheCheck(t *testing.T) {
 		}
 	})
 }
+
+func TestUninstallsAreNotTakenForAStaleCopy(t *testing.T) {
+	bubble(t, func(t *testing.T, r *rig) {
+		refs, grants := r.restingCustomers(40)
+		r.stop()
+		r.start()
+		for i, ref := range refs {
+			if err := r.provider.Revoke(grants[i]); err != nil {
+				t.Fatal(err)
+			}
+			(&app{rig: r, ref: ref}).notify()
+			time.Sleep(time.Second)
+		}
+		if in, _ := r.ints.Integration("demo"); in.Hold.On() {
+			t.Error("the integration is held")
+		}
+	})
+}
