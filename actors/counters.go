@@ -27,6 +27,7 @@ type Counters struct {
 	OutcomesLost     atomic.Int64 // of them, grants lost
 	Discarded        atomic.Int64 // answers to credentials that were replaced meanwhile
 	TokenCaps        atomic.Int64 // new credentials that came to the provider's cap on live tokens
+	Unidentified     atomic.Int64 // consents refused because the provider did not name their person
 
 	Revocations revocation.Counters
 

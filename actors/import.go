@@ -3,6 +3,7 @@ package actors
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -28,13 +29,18 @@ func (s *System) Import(ctx context.Context, what model.Import) (a model.Account
 }
 
 // ImportNewer implements model.AccountOperations. It asks the provider nothing, except for
-// a token without an end that must be exchanged.
+// a token without an end that must be exchanged. The trial of a consent is different: it makes the lookups of
+// [System.Import], and returns the refusal that this would.
 func (s *System) ImportNewer(ctx context.Context, what model.Import, trial bool) (model.Imported, error) {
 	tokenID, end, err := s.reserve(ctx, &what)
 	if err != nil {
 		return model.Imported{}, err
 	}
 	defer end()
+	if trial && what.Reauthorise {
+		s.prepareComparison(ctx, &what)
+		return s.runImport(ctx, imports.Import{What: what, TokenID: tokenID}, true)
+	}
 	return s.runImport(ctx, imports.Import{What: what, TokenID: tokenID, Others: &s.firstRefreshes}, trial)
 }
 
@@ -44,6 +50,9 @@ func (s *System) runImport(ctx context.Context, im imports.Import, trial bool) (
 		got, err = a.runImport(im, trial)
 		return err
 	})).record()
+	if errors.Is(err, imports.ErrUnidentified) {
+		s.noteUnidentified(&im.What)
+	}
 	if err != nil {
 		return model.Imported{}, err
 	}
@@ -59,9 +68,12 @@ func (a *account) runImport(im imports.Import, trial bool) (got model.Imported, 
 		return got, err
 	}
 	newer := true
-	if im.Others != nil {
+	switch {
+	case im.Others != nil:
 		got, newer, err = im.Compare()
-	} else if !a.exists {
+	case trial:
+		got, err = im.Try()
+	case !a.exists:
 		got.Result = model.ImportCreated
 	}
 	switch {
@@ -91,6 +103,9 @@ func (a *account) prepareImport(im *imports.Import) error {
 	if profiles := a.sys.profiles; profiles != nil {
 		im.SealProfile = func(rec *model.Account, p model.Profile) error { return profiles.Seal(a.sys.commitContext(), rec, p) }
 	}
+	if err := a.openHolder(im); err != nil {
+		return err
+	}
 	return im.Prepare()
 }
 
@@ -110,7 +125,7 @@ func (a *account) commitImport(im *imports.Import) error {
 	}
 	taken, err := im.Apply()
 	if err == nil && taken && im.Exists && im.Exchanged.IsZero() {
-		a.shard.revoker.NoteReplaced(im.Draft, before, &im.What)
+		a.shard.revoker.NoteReplaced(im.Draft, before, &im.What, im.IsUnverified())
 	}
 	if err == nil && taken && !im.Exists {
 		a.shard.revoker.NoteCreated(im.Draft, &im.What)
@@ -138,6 +153,9 @@ func (a *account) noteMove(im *imports.Import) {
 	if a.job != nil && a.rec.Integration == im.What.Integration { // What the refresh still brings is of the old grant.
 		old := *im.Rec
 		old.State, old.Revoke = model.StateDisconnected, model.RevokeMoved
+		if im.IsUnverified() {
+			old.Revoke = model.RevokeNever
+		}
 		a.disconnectedRec = &old
 	}
 }

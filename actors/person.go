@@ -2,8 +2,10 @@ package actors
 
 import (
 	"context"
+	"errors"
 	"time"
 
+	"github.com/grantd/grantd/actors/imports"
 	"github.com/grantd/grantd/actors/protocol"
 	"github.com/grantd/grantd/internal/model"
 )
@@ -64,7 +66,7 @@ func (s *System) findPerson(ctx context.Context, l accountLookup) (found model.G
 // prepareComparison gathers what is missing to compare the person of a consent with the account's.
 func (s *System) prepareComparison(ctx context.Context, what *model.Import) {
 	sh, ids := s.of(what.Ref), what.Identity.Person().IDs
-	if len(ids) == 0 || what.AllowOtherIdentity || !sh.owned() {
+	if len(what.Identity) == 0 || what.AllowOtherIdentity || !sh.owned() {
 		return
 	}
 	rec, _, err := sh.store.Load(what.Ref)
@@ -77,13 +79,13 @@ func (s *System) prepareComparison(ctx context.Context, what *model.Import) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	if _, by := rec.Grant.Identity.PersonOf(rec.Imports.Hash).Compare(ids); by == 0 {
+	// If the consent names nobody, it only matters whether the account's person can be named at all.
+	in := s.integration(rec.Integration)
+	mayHelp := len(ids) > 0 || canBeAsked(in) && protocol.WantsLookup(&rec, in, nil, time.Now())
+	if _, by := rec.Grant.Identity.PersonOf(rec.Imports.Hash).Compare(ids); by == 0 && mayHelp {
 		rec = s.lookUp(ctx, accountLookup{rec: &rec})
 	}
-	known := rec.Grant.Identity.PersonOf(rec.Imports.Hash)
-	same, by := known.Compare(ids)
-	differsInDoubt := !same && by.MayVary() && !known.Confirmed
-	if !differsInDoubt || rec.State != model.StateActive || !rec.HasRefreshToken() {
+	if !needsProof(rec.Grant.Identity.PersonOf(rec.Imports.Hash), ids) || rec.State != model.StateActive || !rec.HasRefreshToken() {
 		return
 	}
 	// Before somebody is refused, a second token shows whether the id stays the same for one person.
@@ -91,4 +93,36 @@ func (s *System) prepareComparison(ctx context.Context, what *model.Import) {
 	if refreshed, err := s.Refresh(ctx, rec.Ref, nil); err == nil {
 		s.lookUp(ctx, accountLookup{rec: &refreshed.Account, answer: &model.Grant{}})
 	}
+}
+
+// needsProof reports whether an unproven id of the account's person would refuse a consent with ids once it is proven.
+func needsProof(known model.Person, ids []model.HashedID) bool {
+	if known.Confirmed || !known.Known() {
+		return false
+	}
+	if len(ids) == 0 {
+		return known.IDs[0].Source.MayVary()
+	}
+	same, by := known.Compare(ids)
+	return !same && by.MayVary()
+}
+
+// openHolder gives the import of a consent the holder's id from the account's sealed profile.
+func (a *account) openHolder(im *imports.Import) error {
+	if a.sys.profiles == nil || !a.exists || len(im.What.Identity) == 0 {
+		return nil
+	}
+	p, err := a.sys.profiles.Open(a.sys.commitContext(), a.rec)
+	if errors.Is(err, model.ErrSealed) { // What never opens names nobody.
+		return nil
+	}
+	im.HolderID = p.Holder.ID
+	return err
+}
+
+// noteUnidentified reports to the operator that a consent was refused with [imports.ErrUnidentified].
+func (s *System) noteUnidentified(what *model.Import) {
+	s.counters.Unidentified.Add(1)
+	s.log.Warn("a reconnect was refused because the provider did not say who has consented; if this persists, check the integration's scopes, userinfo_url and holder_id, or send a link with allow_other_identity",
+		"account", what.Ref.String(), "integration", what.Integration)
 }

@@ -5,7 +5,8 @@
 //   - newer.go, evidence.go: whether a line of a file is newer than what the account has.
 //   - repeated.go, spent.go: tokens that the account has had before.
 //   - missing.go, kept.go: what an import lacks, and the account keeps.
-//   - person.go: whether a consent is of the account's person. move.go: a consent to another integration.
+//   - compare.go: whether a consent is of the account's person. person.go: what follows from that.
+//   - move.go: a consent to another integration.
 //   - description.go: the profile and the further secrets.
 package imports
 
@@ -52,6 +53,8 @@ type Import struct {
 	Others *schedule.FirstRefreshes
 	// SealProfile puts a profile into a record's description; nil: accounts keep none.
 	SealProfile func(*model.Account, model.Profile) error
+	// HolderID is the holder's id in the account's profile, if the import is a consent; empty: there is none.
+	HolderID string
 
 	// previousKind and change say what the account was before [Import.ChangeConnection].
 	previousKind, change string
@@ -147,6 +150,14 @@ func (im *Import) check() error {
 		return &model.Unavailable{Err: model.ErrInvalid, Reason: "jwt_bearer: the integration has no key to sign assertions with; give it a client_key first"}
 	}
 	return cmp.Or(model.CheckFacts(what.Facts), im.Integration.CheckVariables(what.Kind(), variables))
+}
+
+// Try returns the refusal that [Import.Apply] would, and changes nothing.
+func (im *Import) Try() (model.Imported, error) {
+	if !im.Exists {
+		return model.Imported{Result: model.ImportCreated}, im.check()
+	}
+	return model.Imported{Result: model.ImportUpdated}, im.check()
 }
 
 // ChangeConnection gives a disconnected account the import's integration and kind, still without a credential. It
@@ -263,17 +274,30 @@ func (im *Import) tell(repeated bool) {
 	} else if repeated {
 		line.Reason = model.ReasonSameToken
 	}
-	isFirstKnown := im.Exists && !im.Rec.KnowsPerson() && im.What.Identity.Person().Known()
-	if (im.escapesComparison() || isFirstKnown) && line.Reason == "" {
+	unverified := im.IsUnverified()
+	if unverified && line.Reason == "" {
 		line.Reason, line.Detail = model.ReasonIdentityUnknown, "the provider did not tell whether this is the person who connected the account"
 	}
 	if im.Moves() {
 		im.Line(model.WhatMoved, "", "from integration "+im.Rec.Integration+" to "+im.After.Integration)
 		im.Event(model.EventMoved)
 	}
+	if unverified {
+		im.reportUnverified()
+	}
 	if im.Rec.Handover.Observed && !im.After.Handover.Observed {
 		im.Line(model.WhatAdopted, "", "the person authorised grantd, which refreshes the new grant")
 		im.Event(model.EventAdopted)
+	}
+}
+
+// reportUnverified gives the events of a consent their reason. A reconnect of an active account has none otherwise.
+func (im *Import) reportUnverified() {
+	if len(im.Events) == 0 {
+		im.Event(model.EventUnverified)
+	}
+	for i := range im.Events {
+		im.Events[i].Reason = model.ReasonIdentityUnknown
 	}
 }
 

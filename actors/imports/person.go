@@ -1,73 +1,72 @@
 package imports
 
 import (
-	"bytes"
 	"slices"
 
 	"github.com/grantd/grantd/internal/model"
 )
 
-// likeness says whether the person of an import is the account's.
-type likeness int
+// ErrUnidentified refuses a consent whose person the provider should have named. It is a
+// [model.ErrProviderUnavailable].
+var ErrUnidentified error = &model.Unavailable{Err: model.ErrProviderUnavailable, Reason: "the provider did not say who has consented"}
 
-const (
-	notCompared likeness = iota
-	samePerson
-	otherPerson
-)
-
-func (im *Import) knownPerson() model.Person {
-	return im.Rec.Grant.Identity.PersonOf(im.Rec.Imports.Hash)
+// people returns the comparison of the account's person with the import's.
+func (im *Import) people() *comparison {
+	rec, what := im.Rec, &im.What
+	c := &comparison{
+		known:   names{Person: rec.Grant.Identity.PersonOf(rec.Imports.Hash), subject: rec.Grant.Subject, scopes: rec.Scopes.Requested},
+		brought: names{Person: what.Identity.Person(), subject: what.Subject, aliases: what.Aliases, scopes: slices.Concat(what.RequestedScopes, what.Scopes)},
+		entry:   &im.Integration.Entry, moves: im.Moves(),
+		isConsent: len(what.Identity) > 0 && rec.Kind == model.KindOAuth2 && what.Kind() == model.KindOAuth2,
+	}
+	c.known.Former = rec.FormerHolder()
+	if len(c.known.scopes) == 0 { // An imported account has requested nothing.
+		c.known.scopes = rec.Scopes.Granted
+	}
+	if c.isConsent && what.Profile != nil && im.previousKind == "" && (!c.moves || rec.Provider == im.Integration.Provider) {
+		c.known.holder = hashHolder(rec.Tenant, im.HolderID)
+		c.brought.holder = hashHolder(rec.Tenant, what.Profile.Holder.ID)
+	}
+	return c
 }
 
-// comparePeople compares the ids that have a source, and otherwise the subjects. Only those exist for entered
-// values, and in the accounts and imports of version 1.0.0.
-func (im *Import) comparePeople() likeness {
-	haveSubjects := len(im.Rec.Grant.Subject) > 0 && len(im.What.Subject) > 0
-	if haveSubjects && (bytes.Equal(im.Rec.Grant.Subject, im.What.Subject) || im.matchesSubjectAlias()) {
-		return samePerson
+func hashHolder(tenant, id string) model.HashedID {
+	if id == "" {
+		return model.HashedID{}
 	}
-	known, brought := im.knownPerson(), im.What.Identity.Person()
-	if im.Moves() && im.Integration.Entry.PairwiseSubjects {
-		haveSubjects = false
-		brought.IDs = slices.DeleteFunc(brought.IDs, func(id model.HashedID) bool { return id.Source != model.SourceObjectID })
-	}
-	same, by := known.Compare(brought.IDs)
-	// A subject may say more than the ids that were learned later: the company as well as the person.
-	idsCoverSubject := brought.Known() && (known.Consented || by == brought.IDs[0].Source)
-	switch {
-	case haveSubjects && !idsCoverSubject:
-		return otherPerson
-	case same:
-		return samePerson
-	case by == 0, by.MayVary() && !known.Confirmed:
-		return notCompared
-	}
-	return otherPerson
+	return model.HashIDs(tenant, []model.PersonID{{Source: model.SourceHolder, Value: id}})[0]
 }
 
 // otherIdentity reports whether the provider names another user than before.
-func (im *Import) otherIdentity() bool { return im.comparePeople() == otherPerson }
+func (im *Import) otherIdentity() bool { return im.people().result() == otherPerson }
 
 // matchesSubjectAlias reports whether the account knows the person of the import by another name.
 func (im *Import) matchesSubjectAlias() bool {
-	return len(im.Rec.Grant.Subject) > 0 && slices.ContainsFunc(im.What.Aliases, func(alias []byte) bool { return bytes.Equal(im.Rec.Grant.Subject, alias) })
+	return im.people().brought.hasAlias(im.Rec.Grant.Subject)
 }
 
-// escapesComparison reports whether the account knows its person, and cannot tell whether a consent is theirs.
-func (im *Import) escapesComparison() bool {
-	return len(im.What.Identity) > 0 && im.Rec.KnowsPerson() && im.comparePeople() == notCompared
+// IsUnverified reports whether a consent may be another person's, although the provider has named one of the two people.
+// An account whose provider never names anybody says so all the time, with its unknown identity.
+func (im *Import) IsUnverified() bool {
+	if !im.Exists || len(im.What.Identity) == 0 || im.previousKind != "" {
+		return false
+	}
+	c := im.people()
+	result := c.result()
+	isCompared := result == samePerson || result == otherPerson || c.isFormerHolder()
+	return !isCompared && (c.knowsPerson() || c.brought.Known())
 }
 
-// checkPerson refuses another person's credentials. While the provider temporarily fails to name the person, the
-// account's grant is not replaced (I9), unless the account was disconnected.
+// checkPerson refuses another person's credentials. If the provider fails to name the person, the account's grant is
+// not replaced (I9), unless the account was disconnected.
 func (im *Import) checkPerson() error {
-	switch {
-	case im.What.AllowOtherIdentity:
-	case im.otherIdentity():
+	c := im.people()
+	switch result := c.result(); {
+	case im.What.AllowOtherIdentity, c.isFormerHolder():
+	case result == otherPerson:
 		return &model.Unavailable{Err: model.ErrOtherIdentity, Reason: "the provider names another user than the one who connected the account; a link with allow_other_identity accepts that"}
-	case im.escapesComparison() && im.What.Identity.Person().Incomplete && im.Rec.State != model.StateDisconnected:
-		return &model.Unavailable{Err: model.ErrProviderUnavailable, Reason: "the provider did not answer when it was asked who has consented"}
+	case result == unidentified && im.Rec.State != model.StateDisconnected:
+		return ErrUnidentified
 	}
 	return nil
 }
@@ -75,23 +74,42 @@ func (im *Import) checkPerson() error {
 // recordPerson stores the ids that came with a consent, after its tokens. Without any, the earlier ids stay, and
 // [protocol.Draft.LearnPerson] compares them later.
 func (im *Import) recordPerson() {
-	known, brought := im.knownPerson(), im.What.Identity.Person()
-	if len(im.What.Identity) == 0 || !brought.Known() && known.Known() {
+	if len(im.What.Identity) == 0 {
+		return
+	}
+	c := im.people()
+	known, brought, isSame := c.known.Person, c.brought.Person, c.result() == samePerson
+	if !isSame && !brought.Known() && known.Known() {
+		known.Former = im.formerHolder(c)
+		im.After.Grant.Identity = known.Identity()
 		return
 	}
 	brought.Consented = len(im.What.Subject) > 0 || len(im.After.Grant.Subject) == 0
-	if im.comparePeople() == samePerson {
-		brought.IDs = model.MergeIDs(brought.IDs, known.IDs)
+	if isSame {
+		hasSameID, by := known.Compare(brought.IDs)
+		brought.IDs = model.MergeIDs(brought.IDs, c.comparableIDs(known.IDs))
 		brought.Consented = brought.Consented || known.Consented
-		_, by := known.Compare(im.What.Identity.Person().IDs)
-		brought.Confirmed = known.Confirmed || by.MayVary() // A second token has had the same id.
+		brought.Confirmed = known.Confirmed || hasSameID && by.MayVary() // A second token has had the same id.
 	}
 	for i, id := range brought.IDs {
 		if at := slices.IndexFunc(known.IDs, id.SameSource); at >= 0 && !known.IDs[at].Usable() && !im.Moves() {
 			brought.IDs[i] = known.IDs[at]
 		}
 	}
+	brought.Former, brought.Unanswered = im.formerHolder(c), false
 	brought.Lookups, brought.LookedUpAt = 1, im.Now
 	copy(brought.Credential[:], im.After.Imports.Hash)
 	im.After.Grant.Identity = brought.Identity()
+}
+
+// formerHolder returns the ids of the person who may take the account back after this consent. That stays the first
+// person whom an unverified consent has replaced, until they are back or the application allows anybody.
+func (im *Import) formerHolder(c *comparison) []model.HashedID {
+	switch {
+	case im.What.AllowOtherIdentity, c.isFormerHolder():
+		return nil
+	case len(c.known.Former) == 0 && im.IsUnverified():
+		return c.known.all()
+	}
+	return c.known.Former
 }

@@ -54,6 +54,7 @@ func (d *Draft) LearnPerson(found *model.Grant, newToken bool) {
 			a.Description.Secrets = nil
 		}
 	}
+	p.Former = a.FormerHolder()
 	for i, id := range p.IDs {
 		at := slices.IndexFunc(ids, id.SameSource)
 		if at >= 0 && ids[at] != id {

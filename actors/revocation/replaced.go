@@ -28,8 +28,9 @@ func (r *Revoker) NoteCreated(d *protocol.Draft, what *model.Import) {
 }
 
 // NoteReplaced accounts for the grant that an account had before the import in a draft. before is its record from
-// before the import began. Only the account's actor may call it.
-func (r *Revoker) NoteReplaced(d *protocol.Draft, before *model.Account, what *model.Import) {
+// before the import began. unverified says that the new grant may be another person's, so that the earlier one must stay
+// (I9). Only the account's actor may call it.
+func (r *Revoker) NoteReplaced(d *protocol.Draft, before *model.Account, what *model.Import, unverified bool) {
 	byConsent := what.Reauthorise
 	others := &d.After.OtherGrants
 	covers := len(what.GrantID) > 0 && r.revocationCovers(&d.After, before) // Without an id, the account keeps its own.
@@ -46,6 +47,8 @@ func (r *Revoker) NoteReplaced(d *protocol.Draft, before *model.Account, what *m
 	case before.Integration != d.After.Integration: // A move has a revocation of its own.
 		if before.Handover.Observed {
 			others.Add(model.OtherSystem, 1)
+		} else if unverified {
+			r.spareMoved(d, before)
 		}
 	case before.Handover.Observed && !byConsent: // The other system has refreshed the grant.
 	case !mayBeAlive(before, d.Now) || r.hasSameGrantToken(before, &d.After):
@@ -58,7 +61,19 @@ func (r *Revoker) NoteReplaced(d *protocol.Draft, before *model.Account, what *m
 	default:
 		// An access token that comes without a refresh token may depend on the earlier grant.
 		standsAlone := d.After.HasRefreshToken() || !before.HasRefreshToken()
-		r.keep(d, *before, standsAlone)
+		r.keep(d, *before, standsAlone && !unverified)
+	}
+}
+
+// spareMoved cancels the revocation of the grant from before a move.
+func (r *Revoker) spareMoved(d *protocol.Draft, before *model.Account) {
+	d.Revoke = nil
+	switch {
+	case !mayBeAlive(before, d.Now):
+	case r.integration(before.Integration).Entry.RevokesSingleTokens():
+		r.keep(d, *before, false)
+	default:
+		d.After.OtherGrants.Add(model.OtherMoved, 1)
 	}
 }
 

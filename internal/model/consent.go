@@ -16,7 +16,7 @@ func (g *Grant) Import(into Import, now time.Time) Import {
 	in.Facts = MergeFacts(nil, g.Facts)
 	in.Profile, in.Secrets = g.Profile, g.Secrets
 	in.GrantID, in.SecondGrantID = g.ID, g.SecondID
-	in.Identity = Person{IDs: HashIDs(tenant, g.PersonIDs), Incomplete: g.PersonIncomplete}.Identity()
+	in.Identity = Person{IDs: HashIDs(tenant, g.PersonIDs), Incomplete: g.PersonIncomplete, Unanswered: g.PersonUnanswered}.Identity()
 	in.Subject, in.Renames = g.Subject.Hash(tenant, in.Integration), g.Renames
 	for _, alias := range g.Aliases {
 		in.Aliases = append(in.Aliases, alias.Hash(tenant, in.Integration))

@@ -64,6 +64,9 @@ const (
 	EventDisconnected EventType = "integrated_account:disconnected"
 	// EventMoved: a consent has moved the account to the event's integration.
 	EventMoved EventType = "integrated_account:moved"
+	// EventUnverified: an active account has accepted a consent that may be another person's. The reason is
+	// [ReasonIdentityUnknown], as in an [EventReactivated] or an [EventMoved] of such a consent.
+	EventUnverified EventType = "integrated_account:unverified"
 	// EventCredentialExpiring: the credential expires soon, and only a person can replace it.
 	EventCredentialExpiring EventType = "integrated_account:credential_expiring"
 	// Callers cannot use an active account, or they can again. The reason is an [UnusableCause].
@@ -107,7 +110,7 @@ func EventTypes() []EventType {
 		EventCreated, EventRefreshed, EventAuthError, EventReactivated, EventDisconnected, EventCredentialExpiring, EventAdopted, EventHandedBack, EventMoved,
 		EventUnusable, EventUsable,
 		EventMisconfigured, EventRecovered, EventUnhealthy, EventHealthy, EventHeld, EventReleased, EventLinkDenied, EventLinkFailed, EventLinkExpired, EventExported,
-		EventResourceHeld, EventResourcesReleased, EventLinkApprovalReported, EventClientSecretExpiring,
+		EventResourceHeld, EventResourcesReleased, EventLinkApprovalReported, EventClientSecretExpiring, EventUnverified,
 	}
 }
 
@@ -115,7 +118,7 @@ func EventTypes() []EventType {
 // string if the type does not determine the state.
 func (t EventType) StateAfter() State {
 	switch t {
-	case EventCreated, EventRefreshed, EventReactivated, EventUnusable, EventUsable:
+	case EventCreated, EventRefreshed, EventReactivated, EventUnusable, EventUsable, EventUnverified:
 		return StateActive
 	case EventAuthError:
 		return StateNeedsReauth
@@ -130,7 +133,7 @@ func (t EventType) StateAfter() State {
 func (t EventType) HasProfile() bool {
 	switch t {
 	case EventCreated, EventReactivated, EventMoved, EventAuthError, EventDisconnected, EventCredentialExpiring,
-		EventUnusable, EventUsable:
+		EventUnusable, EventUsable, EventUnverified:
 		return true
 	}
 	return false

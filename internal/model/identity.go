@@ -19,6 +19,8 @@ const (
 	SourceIDToken       IDSource = 30 // iss and sub of an id_token
 	SourceAPI           IDSource = 40 // the entry's userinfo_subject_field
 	SourceOpenID        IDSource = 50 // sub of an id_token or of userinfo, which OpenID Connect requires to be equal
+	SourceHolder        IDSource = 55 // the holder's id in the profile; only in [Person.Former]
+	SourceSubject       IDSource = 58 // [GrantIdentity.Subject]; only in [Person.Former]
 	SourceAccessToken   IDSource = 60 // sub of an access token that is a JWT
 	SourceIntrospection IDSource = 70 // sub of an introspection
 )
@@ -81,6 +83,8 @@ func (h HashedID) SameSource(other HashedID) bool {
 // Person is what is known of the person at the provider whose grant an account holds.
 type Person struct {
 	IDs []HashedID
+	// Former has the ids of the person whose grant an unverified consent has replaced. That person may reconnect.
+	Former []HashedID
 	// Credential begins the [Imports.Hash] of the credential that all this is about. Imports, and nodes of
 	// version 1.0.0, replace a credential without knowing whose the new one is.
 	Credential [8]byte
@@ -90,6 +94,8 @@ type Person struct {
 	Confirmed bool
 	// Incomplete is set if a source could not be asked, for a reason that may pass.
 	Incomplete bool
+	// Unanswered is [Grant.PersonUnanswered]. Only an import has it.
+	Unanswered bool
 	// Earlier is set if IDs are those of the credential before, and still have to be compared with this one's.
 	Earlier bool
 	// Lookups counts how often grantd has looked for the person. The last time was at LookedUpAt.
@@ -119,10 +125,14 @@ const (
 	hashedIDLen     = 1 + 4 + 12
 )
 
+// formerBit marks the source of an id in [Person.Former]. Versions 1.1.0 and 1.2.0 keep such an id, and never find
+// another of its source to compare it with.
+const formerBit IDSource = 0x80
+
 // Identity returns the stored form.
 func (p Person) Identity() Identity {
 	var flags byte
-	for bit, set := range []bool{p.Consented, p.Confirmed, p.Incomplete, p.Earlier} {
+	for bit, set := range []bool{p.Consented, p.Confirmed, p.Incomplete, p.Earlier, p.Unanswered} {
 		if set {
 			flags |= 1 << bit
 		}
@@ -131,6 +141,9 @@ func (p Person) Identity() Identity {
 	b = append(b, p.Credential[:]...)
 	for _, id := range p.IDs {
 		b = slices.Concat(b, []byte{byte(id.Source)}, id.Field[:], id.Value[:])
+	}
+	for _, id := range p.Former {
+		b = slices.Concat(b, []byte{byte(id.Source | formerBit)}, id.Field[:], id.Value[:])
 	}
 	return b
 }
@@ -141,11 +154,17 @@ func (b Identity) Person() Person {
 		return Person{}
 	}
 	p := Person{
-		Consented: b[0]&1 != 0, Confirmed: b[0]&2 != 0, Incomplete: b[0]&4 != 0, Earlier: b[0]&8 != 0, Lookups: b[1],
-		LookedUpAt: time.Unix(int64(binary.BigEndian.Uint64(b[2:])), 0).UTC(), Credential: [8]byte(b[10:]),
+		Consented: b[0]&1 != 0, Confirmed: b[0]&2 != 0, Incomplete: b[0]&4 != 0, Earlier: b[0]&8 != 0, Unanswered: b[0]&16 != 0,
+		Lookups: b[1], LookedUpAt: time.Unix(int64(binary.BigEndian.Uint64(b[2:])), 0).UTC(), Credential: [8]byte(b[10:]),
 	}
-	for id := range slices.Chunk(b[identityHeadLen:], hashedIDLen) {
-		p.IDs = append(p.IDs, HashedID{IDSource(id[0]), [4]byte(id[1:]), [12]byte(id[5:])})
+	for stored := range slices.Chunk(b[identityHeadLen:], hashedIDLen) {
+		source := IDSource(stored[0])
+		id := HashedID{source &^ formerBit, [4]byte(stored[1:]), [12]byte(stored[5:])}
+		if source&formerBit == 0 {
+			p.IDs = append(p.IDs, id)
+		} else {
+			p.Former = append(p.Former, id)
+		}
 	}
 	return p
 }
@@ -163,8 +182,16 @@ func (b Identity) PersonOf(importedHash []byte) Person {
 	return p
 }
 
+// FormerHolder returns [Person.Former], unless an import has replaced the credential of the unverified consent.
+func (a *Account) FormerHolder() []HashedID {
+	if !a.Credential.Authorised {
+		return nil
+	}
+	return a.Grant.Identity.Person().Former
+}
+
 // WhatMoved is the line of a consent that has moved the account to another integration.
 const WhatMoved What = "moved"
 
-// ReasonIdentityUnknown says that a line's step was taken or left out without knowing the person.
+// ReasonIdentityUnknown says that the step of a line or an event was taken or left out without knowing the person.
 const ReasonIdentityUnknown = "identity_unknown"

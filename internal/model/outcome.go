@@ -33,6 +33,8 @@ type Grant struct {
 	// not be asked, for a reason that may pass.
 	PersonIDs        []PersonID
 	PersonIncomplete bool
+	// PersonUnanswered is set if a request that should name the person has failed, for whatever reason.
+	PersonUnanswered bool
 	// IDToken is that of a refresh, unchecked. It is not stored.
 	IDToken Secret
 	// Statements are what the answers so far say for the profile. They stay in memory.

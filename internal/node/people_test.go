@@ -1,6 +1,7 @@
 package node_test
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/wire"
@@ -128,11 +130,92 @@ func TestFailingIdentityRequest(t *testing.T) {
 		r.follow(linkFor("acme"), "bob", connect.OutcomeDone)
 		r.follow(linkFor("new"), "bob", connect.OutcomeOtherIdentity)
 	})
-	withPeople(t, "refusal", serverHabits{}, withUserinfo, func(_ *testing.T, r *peopleRig) {
-		r.follow(linkFor("acme"), "ada", connect.OutcomeDone)
-		r.at(func(s *signInServer) { s.habits.lookupFails = http.StatusForbidden })
-		r.follow(linkFor("acme"), "ada", connect.OutcomeDone)
-		r.wantLine("acme", model.WhatReauthorised, model.ReasonIdentityUnknown)
+	for name, settings := range map[string]string{
+		"userinfo": withUserinfo, "discovery": withIssuer, "introspection": withIntrospection, "the holder's id": withHolderRequest,
+	} {
+		withPeople(t, name, serverHabits{}, settings, func(_ *testing.T, r *peopleRig) {
+			r.follow(linkFor("acme"), "ada", connect.OutcomeDone)
+			r.refresh("acme")
+			for _, status := range []int{http.StatusUnauthorized, http.StatusForbidden, http.StatusNotFound, http.StatusBadGateway} {
+				r.at(func(s *signInServer) { s.habits = serverHabits{lookupFails: status} })
+				r.follow(linkFor("acme"), "bob", connect.OutcomeUnidentified)
+				for who, want := range map[string]connect.Outcome{"ada": connect.OutcomeDone, "bob": connect.OutcomeOtherIdentity} {
+					r.at(func(s *signInServer) { s.habits = serverHabits{lookupFails: status, failsOnce: true} })
+					r.follow(linkFor("acme"), who, want)
+				}
+			}
+		})
+	}
+	withPeople(t, "that never names anybody", serverHabits{lookupFails: http.StatusForbidden}, withUserinfo, func(t *testing.T, r *peopleRig) {
+		for range 2 {
+			finish, start := r.begin(linkFor("acme")), time.Now()
+			finish("ada", connect.OutcomeDone)
+			if took := time.Since(start); took >= 250*time.Millisecond {
+				t.Errorf("the consent took %v", took)
+			}
+		}
+	})
+}
+
+func TestUnverifiedConsentIsReportedAndCanBeUndone(t *testing.T) {
+	t.Parallel()
+	const revokes = `,"revocation_revokes":"token","revoke_replaced_grants":true,"refresh_rotation":"rotating"`
+	for event, link := range map[model.EventType]wire.NewLink{model.EventUnverified: linkFor("acme"), model.EventMoved: moveOf("acme")} {
+		withPeople(t, string(event), serverHabits{}, withUserinfo+revokes, func(t *testing.T, r *peopleRig) {
+			r.put("new", "new", withUserinfo+revokes)
+			r.follow(linkFor("acme"), "ada", connect.OutcomeDone)
+			r.at(func(s *signInServer) { s.habits.lookupFails = http.StatusForbidden })
+			link.Scopes, link.ReplaceScopes = []string{"write"}, true // Userinfo may need the scope that this drops.
+			r.follow(link, "bob", connect.OutcomeDone)
+			events, err := r.admin.Events(t.Context(), client.EventFilter{After: "start"}, 0, 100)
+			r.must(err)
+			isReport := func(e wire.Event) bool {
+				return e.Type == string(event) && e.Data.Reason == model.ReasonIdentityUnknown
+			}
+			if !slices.ContainsFunc(events.Events, isReport) {
+				t.Errorf("events: %+v", events)
+			}
+			r.at(func(s *signInServer) { s.habits.lookupFails = 0 })
+			r.refresh("acme")
+			time.Sleep(2 * time.Minute)
+			r.wantRevoked()
+			r.wantLine("acme", model.WhatIdentityChanged, "")
+			link.Move = false
+			r.follow(link, "cy", connect.OutcomeOtherIdentity)
+			r.follow(link, "bob", connect.OutcomeDone)
+			r.follow(link, "ada", connect.OutcomeDone)
+			r.follow(link, "bob", connect.OutcomeOtherIdentity)
+		})
+	}
+}
+
+func TestTrialOfAConsentIsRefusedLikeItsImport(t *testing.T) {
+	t.Parallel()
+	withPeople(t, "", serverHabits{}, withUserinfo, func(t *testing.T, r *peopleRig) {
+		ref, accounts := model.Ref{Tenant: "acme", ID: "crm"}, r.c.Core("n1").Accounts()
+		try := func(person, integration string, want error) {
+			t.Helper()
+			g := model.Grant{AccessToken: model.NewSecret("a new token"), PersonUnanswered: person == ""}
+			if person != "" {
+				g.PersonIDs = []model.PersonID{{Source: model.SourceOpenID, Value: person}}
+			}
+			before, err := accounts.Account(t.Context(), ref)
+			r.must(err)
+			got, err := accounts.ImportNewer(t.Context(), g.Import(model.Import{Ref: ref, Integration: integration}, time.Now()), true)
+			if !errors.Is(err, want) || err == nil && got.Account.Credential.Generation != before.Credential.Generation {
+				t.Errorf("%q at %s, into an account that is %s: %+v, %v", person, integration, before.State, got, err)
+			}
+		}
+		r.put("new", "new", withUserinfo)
+		r.importFor("acme", "ada")
+		try("bob", "crm", model.ErrOtherIdentity)
+		try("", "crm", model.ErrProviderUnavailable)
+		try("ada", "new", model.ErrExists)
+		try("ada", "crm", nil)
+		r.disconnect("acme")
+		try("bob", "crm", model.ErrOtherIdentity)
+		try("", "crm", nil)
+		try("bob", "new", nil)
 	})
 }
 

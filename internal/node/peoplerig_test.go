@@ -30,6 +30,7 @@ type serverHabits struct {
 	jwtSub      func(s signIn, serial int) string // nil: access tokens are opaque
 	idToken     func(s signIn) map[string]any     // nil: there is none
 	lookupFails int                               // the status of userinfo and introspection; 0: they work
+	failsOnce   bool                              // only the next lookup fails
 	scope       string                            // of introspections
 	refreshTime time.Duration
 }
@@ -94,8 +95,11 @@ func (s *signInServer) answer(r *http.Request) (status int, body map[string]any,
 		return http.StatusOK, map[string]any{}, 0
 	}
 	s.lookups++
-	if s.habits.lookupFails != 0 {
-		return s.habits.lookupFails, map[string]any{}, 0
+	if status := s.habits.lookupFails; status != 0 {
+		if s.habits.failsOnce {
+			s.habits.lookupFails = 0
+		}
+		return status, map[string]any{}, 0
 	}
 	if r.URL.Path == "/introspect" {
 		return http.StatusOK, map[string]any{"active": true, "sub": "introspected-" + of.person, "scope": s.habits.scope}, 0
@@ -113,6 +117,7 @@ type peopleRig struct {
 const (
 	withUserinfo      = `,"userinfo_url":"` + idp + `/userinfo"`
 	withIntrospection = `,"introspection_url":"` + idp + `/introspect"`
+	withHolderRequest = `,"facts_request":{"url":"` + idp + `/me","fields":{}},"holder_id":["request.id"]`
 	withIssuer        = `,"issuer":"` + idp + `"`
 )
 

@@ -98,6 +98,9 @@ func (c *Client) describe(ctx context.Context, reg Registration, g *model.Grant,
 	profileNeedsRequest := reg.Describes && p.ProfileNeedsRequest() && !p.TokenEndpointIsElsewhere()
 	if q.facts && p.RequestsFacts() || profileNeedsRequest {
 		failure = c.requestFacts(ctx, reg, g.AccessToken, &e)
+		if q.isNew && failure != nil && requestNamesHolder(p) {
+			noteFailure(g, failure)
+		}
 		failure = cmp.Or(failure, checkAssumption(ctx, reg, &e))
 		e.IsUnanswered = failure != nil && failure.MayPass()
 		g.Statements = mergeStatements(g.Statements, e.Statements)
@@ -119,6 +122,11 @@ func (c *Client) describe(ctx context.Context, reg Registration, g *model.Grant,
 		g.Profile.Incomplete = failure.MayPass()
 	}
 	return failure
+}
+
+// requestNamesHolder reports whether the entry reads the holder's id from the answer to facts_request.
+func requestNamesHolder(p *catalog.Provider) bool {
+	return len(catalog.PathsIn(catalog.InRequest, p.HolderID))+len(catalog.PathsIn(catalog.InElement, p.HolderID)) > 0
 }
 
 // checkAssumption keeps an account from getting an organisation that its person has connected for another tenant.
@@ -198,11 +206,13 @@ func (c *Client) askUserinfoForProfile(ctx context.Context, reg Registration, g 
 	defer cancel()
 	if f, failed := errors.AsType[*model.Failure](c.discoverIdentityEndpoints(ctx, &reg)); failed {
 		noteUserinfo(g, reg.Provider, message{}, f)
+		g.PersonUnanswered = true
 		return
 	}
 	asked := model.Grant{AccessToken: g.AccessToken}
 	c.userinfoIDs(ctx, reg, &asked)
 	g.Userinfo = asked.Userinfo
+	g.PersonUnanswered = g.PersonUnanswered || asked.PersonUnanswered
 	isAboutAnother := func(id model.PersonID) bool { // OpenID Connect Core section 5.3.2
 		return id.Source == model.SourceOpenID && hasID(g, id.Source) && !slices.Contains(g.PersonIDs, id)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
@@ -78,7 +79,7 @@ func (c *Client) describeAgain(ctx context.Context, reg Registration, g model.Gr
 			break
 		}
 		g.Userinfo.Asked, g.Userinfo.Failure = false, nil
-		g.PersonIncomplete = false
+		g.PersonIncomplete, g.PersonUnanswered = false, false
 		_ = c.describe(ctx, reg, &g, inquiry{isNew: true, person: true, facts: true}) // A failure shows in the profile.
 	}
 	return g
@@ -97,10 +98,60 @@ func (c *Client) completeGrant(ctx context.Context, reg Registration, g model.Gr
 			return model.Grant{}, err
 		}
 	}
-	// The grant is good without a description, and its code is spent. A failure only delays what the account
-	// asks for again.
-	_ = c.describe(ctx, reg, &g, inquiry{isNew: true, person: true, facts: true})
-	return g, nil
+	return c.describeNew(ctx, reg, g), nil
+}
+
+// describeNew describes a new grant, and asks again briefly while a failed request leaves its person in doubt. The grant
+// is good without a description, and its code is spent, so a failure only shows in the result.
+func (c *Client) describeNew(ctx context.Context, reg Registration, issued model.Grant) model.Grant {
+	ask := func(ctx context.Context) model.Grant {
+		g := issued
+		g.PersonIDs, g.Aliases = slices.Clone(g.PersonIDs), slices.Clone(g.Aliases)
+		_ = c.describe(ctx, reg, &g, inquiry{isNew: true, person: true, facts: true})
+		return g
+	}
+	first := ask(ctx)
+	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
+	defer cancel()
+	for _, pause := range pausesBeforeAskingAgain(reg, &first) {
+		if !retry.Sleep(ctx, pause) {
+			break
+		}
+		if again := ask(ctx); !leavesPersonInDoubt(reg, &again) {
+			again.Facts = model.MergeFacts(first.Facts, again.Facts)
+			return again
+		}
+	}
+	return first
+}
+
+// pausesBeforeAskingAgain returns a pause for each further try to identify the person of a new grant. Nobody waits for an
+// endpoint that refuses all of an integration's tokens, or for an id that no account depends on.
+func pausesBeforeAskingAgain(reg Registration, g *model.Grant) []time.Duration {
+	mayReplaceTokens := reg.Reconnects || reg.Provider.TokenCap == 1
+	isLimitedForLong := g.Userinfo.Failure != nil && g.Userinfo.Failure.RetryAfter > searchTimeout
+	if !reg.Describes || !leavesPersonInDoubt(reg, g) || isLimitedForLong {
+		return nil
+	}
+	switch hasNamedHolder := reg.Known.Holder.ID != ""; {
+	case hasNamedHolder, mayReplaceTokens && g.PersonIncomplete:
+		return []time.Duration{250 * time.Millisecond, 500 * time.Millisecond, time.Second}
+	case mayReplaceTokens:
+		return []time.Duration{0}
+	}
+	return nil
+}
+
+// leavesPersonInDoubt reports whether a request for the person has failed, and no other source makes up for it.
+func leavesPersonInDoubt(reg Registration, g *model.Grant) bool {
+	holder := ""
+	if g.Profile != nil {
+		holder = g.Profile.Holder.ID
+	}
+	if known := reg.Known.Holder.ID; known != "" {
+		return g.PersonUnanswered && holder != known
+	}
+	return g.PersonUnanswered && holder == "" && !hasID(g, model.SourceAnswer)
 }
 
 // extend trades the token of an exchange, which lives for about an hour, for one that can

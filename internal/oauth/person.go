@@ -44,8 +44,9 @@ func noteAnswerIDs(p *catalog.Provider, g *model.Grant) {
 	noteFieldIDs(p, g, model.SourceAnswer, p.SubjectField, g.Subject, g.Aliases)
 }
 
-// noteFailure marks the ids as incomplete if another try may find more.
+// noteFailure notes the error of a request for the person, and marks the ids as incomplete if it may pass.
 func noteFailure(g *model.Grant, err error) {
+	g.PersonUnanswered = g.PersonUnanswered || err != nil
 	if f, ok := errors.AsType[*model.Failure](err); ok && f.MayPass() {
 		g.PersonIncomplete = true
 	}

@@ -28,6 +28,7 @@ refresh_ends_access_token: true
 refresh_reuse_ends: token
 access_token_lifetime_seconds: 7200
 facts_request: {url: "https://{host}/api/v4/user", fields: {}} # needs read_user, read_api or api
+holder_id: [userinfo.resource_owner_id, request.id, answer.id_token.sub]
 holder_name: [request.name, answer.id_token.name]
 holder_email: [request.email, answer.id_token.email]
 sources:

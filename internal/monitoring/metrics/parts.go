@@ -50,6 +50,7 @@ func Actors(c *actors.Counters, openCircuits func() int) Figures {
 	counter("revocations_failed_total", "Grants of disconnected accounts that the provider did not revoke.", &c.Revocations.Failed)
 	counter("revocations_spared_total", "Grants of disconnected accounts that were not revoked, because another account uses the same grant.", &c.Revocations.Spared)
 	counter("token_caps_reached_total", "Times that a new credential reached a provider's limit on the active tokens of one person. The provider then revokes that person's oldest token.", &c.TokenCaps)
+	counter("consents_unidentified_total", "Consents that an account refused because the provider did not say who had consented. If this keeps rising, customers cannot reconnect, and the log names the integration and the remedy.", &c.Unidentified)
 	counter("overload_refusals_total", "Requests that were refused because the node had more refreshes than it could store.", &c.Overloaded)
 	counter("commit_failures_total", "Changes to accounts that a majority of the replicas did not confirm in time.", &c.CommitFailures)
 	counter("actor_panics_total", "Unexpected errors (Go panics) during the work on an account. Each one is a bug in grantd.", &c.Panics)

@@ -1075,6 +1075,7 @@ AccountEventType = Literal[
     "link:failed",
     "link:expired",
     "link:approval_reported",
+    "integrated_account:unverified",
 ]
 
 
@@ -1117,6 +1118,7 @@ EventType = Literal[
     "integration:resources_released",
     "link:approval_reported",
     "integration:client_secret_expiring",
+    "integrated_account:unverified",
     "stream:gap",
     "webhook:test",
 ]
