@@ -3,7 +3,7 @@ package node
 import (
 	"context"
 
-	"github.com/grantd/grantd/internal/install"
+	"github.com/grantd/grantd/internal/connect/install"
 	"github.com/grantd/grantd/internal/web/httpapi"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/grantd/grantd/internal/install"
+	"github.com/grantd/grantd/internal/connect/install"
 )
 
 // Installs returns the counters of installs that start at the provider, as metrics.

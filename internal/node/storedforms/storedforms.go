@@ -7,7 +7,7 @@ import (
 
 	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/connect"
-	"github.com/grantd/grantd/internal/install"
+	"github.com/grantd/grantd/internal/connect/install"
 	"github.com/grantd/grantd/internal/registry/apikeys"
 	"github.com/grantd/grantd/internal/registry/installation"
 	"github.com/grantd/grantd/internal/registry/integrations"

@@ -4,7 +4,7 @@ import (
 	"net/http"
 
 	"github.com/grantd/grantd/internal/connect"
-	"github.com/grantd/grantd/internal/install"
+	"github.com/grantd/grantd/internal/connect/install"
 )
 
 // installPages has the message and the status of HTTP for each outcome of an install.

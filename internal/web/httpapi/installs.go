@@ -9,7 +9,7 @@ import (
 
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/connect"
-	"github.com/grantd/grantd/internal/install"
+	"github.com/grantd/grantd/internal/connect/install"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/profile"
 	"github.com/grantd/grantd/internal/web/connectpage"

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/connect"
-	"github.com/grantd/grantd/internal/install"
+	"github.com/grantd/grantd/internal/connect/install"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/web/httpapi"
 )
