@@ -36,8 +36,11 @@ func (d *Draft) updateUsability() {
 
 // lacksOrganisation reports whether the account's consent has named none of the person's organisations.
 func (d *Draft) lacksOrganisation() bool {
+	if d.After.Usability == nil || d.Integration == nil {
+		return false
+	}
 	entry := &d.Integration.Entry
-	return d.After.Usability != nil && profile.ListsOtherConsents(entry) && entry.LacksFacts(&d.After)
+	return profile.ListsOtherConsents(entry) && entry.LacksFacts(&d.After)
 }
 
 func describeUnusable(u model.Unusable) string {

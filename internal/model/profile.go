@@ -12,6 +12,8 @@ type Profile struct {
 	// Organisations has at most [MaxOrganisations] elements. Truncated is set if the provider named more.
 	Organisations []Organisation `json:"organisations,omitempty"`
 	Truncated     bool           `json:"truncated,omitempty"`
+	// Dropped has the ids of organisations that a reconnect has dropped, so that the person can add them back.
+	Dropped []string `json:"dropped,omitempty"`
 	// Chosen is set if the grant opens further organisations, which the account is not meant for.
 	Chosen bool `json:"chosen,omitempty"`
 	// Inferred is set with Chosen if no person has chosen, and the account's facts have named the organisation.

@@ -50,6 +50,9 @@ func Build(entry *catalog.Provider, e Evidence) (model.Profile, map[string]strin
 	}
 	p, elements := b.organisations()
 	p.Holder = holder
+	if ListsOtherConsents(entry) {
+		p.Dropped = b.dropped(&p)
+	}
 	if len(p.Organisations) > model.MaxOrganisations {
 		p.Organisations, p.Truncated = p.Organisations[:model.MaxOrganisations], true
 	}

@@ -46,10 +46,18 @@ func (b *builder) afterConsent(ofGrant []Element) (model.Profile, []Element) {
 	listed := b.organisationsOf(b.Elements)
 	candidates := model.Profile{Organisations: listed, Undecided: true}
 	mayHaveChosen := known.Chosen && !known.Inferred
+	// Callers of an account with one company name none, so a second one would break them. It may be meant to replace it.
+	isNew := func(e Element) bool {
+		return isAdded(e) && !isKept(e) && !slices.Contains(known.Dropped, strings.ToLower(b.idOf(e)))
+	}
+	mayReplaceOnlyOne := len(known.Organisations) == 1 && slices.ContainsFunc(b.Elements, isNew) &&
+		slices.ContainsFunc(b.Elements, func(e Element) bool { return isKept(e) && !isAdded(e) })
 	switch {
 	case known.Chosen && keepsSome:
 		return b.updated(known)
 	case b.Choice == model.ChooseAlways && !addsSome && len(listed) > 1:
+		return candidates, nil
+	case mayReplaceOnlyOne && b.Choice != model.ChooseNever:
 		return candidates, nil
 	case !mayHaveChosen && (addsSome || keepsSome):
 		return b.profileOf(b.elements(func(e Element) bool { return isAdded(e) || isKept(e) }))
@@ -59,6 +67,16 @@ func (b *builder) afterConsent(ofGrant []Element) (model.Profile, []Element) {
 		return candidates, nil
 	}
 	return b.updated(known)
+}
+
+// dropped returns the ids of the account's earlier organisations that a profile lacks, the newest last.
+func (b *builder) dropped(p *model.Profile) []string {
+	ids := slices.Concat(b.Known.Dropped, organisationIDs(b.Known))
+	ids = slices.DeleteFunc(ids, func(id string) bool {
+		_, has := p.Organisation(id)
+		return has
+	})
+	return ids[max(len(ids)-model.MaxOrganisations, 0):]
 }
 
 func (b *builder) elements(selects func(Element) bool) []Element {

@@ -22,7 +22,8 @@ func TestWhatAConsentGivesAndWhenThePersonIsAsked(t *testing.T) {
 		"nothing changes":                     {"a", "a' b'", "a", "", "a b undecided"},
 		"one of two has left":                 {"a -b", "a?", "a", "", ""},
 		"one of two is added back":            {"a -b", "a' b", "a b", "", ""},
-		"it is added back after a reconnect":  {"a", "a' b c'", "a b", "", ""},
+		"it is added back after a reconnect":  {"a", "a' z c'", "a z", "", ""},
+		"the only one may be replaced":        {"a", "a' b c'", "a b", "a b c undecided", ""},
 		"the only one is replaced":            {"-a", "b c'", "b", "", ""},
 		"only somebody else's is left":        {"a", "b?", "-a", "b undecided", ""},
 		"all have left":                       {"a", "", "-a", "", ""},
@@ -37,6 +38,7 @@ func TestWhatAConsentGivesAndWhenThePersonIsAsked(t *testing.T) {
 				want = strings.TrimPrefix(expected, "none")
 			}
 			e := Evidence{Elements: list(c.lists), IsList: true, IsNew: true, Known: known(c.known), Choice: model.ChoiceMode(mode)}
+			e.Known.Dropped = []string{"z"}
 			e.Known.Chosen = e.Known.Chosen && e.Choice != model.ChooseAlways // as a link does
 			p, facts := Build(companyEntry(), e)
 			if summary(p) != want || p.Undecided && len(facts) > 0 {
@@ -217,6 +219,18 @@ func TestNoSequenceGuessesOrSwitchesAnOrganisation(t *testing.T) {
 			default:
 				l.giveConsent()
 			}
+		}
+	}
+}
+
+func TestAReconnectRemembersTheCompanyThatItDrops(t *testing.T) {
+	entry := companyEntry()
+	entry.FactsRequest.Match = map[string]string{"consent": "access_token.consent"}
+	p := known("a -b")
+	for _, step := range []struct{ lists, want string }{{"a?", "a"}, {"a?", "a"}, {"a' b", "a b"}} {
+		p, _ = Build(entry, Evidence{Elements: list(step.lists), IsList: true, IsNew: true, Known: storedForm(p, false), Choice: model.ChooseIfUnclear})
+		if summary(p) != step.want {
+			t.Fatalf("after the list %q, the account has %q", step.lists, summary(p))
 		}
 	}
 }
