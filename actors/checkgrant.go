@@ -51,11 +51,34 @@ func (a *account) checkGrant() (model.NoticeResult, error) {
 	if err := a.commit(d); err != nil {
 		return "", err
 	}
-	if a.rec.Renews() && !a.rec.Schedule.GrantCheck.At.After(d.Now) {
+	a.beginDueGrantCheck(d.Now)
+	return model.NoticeChecking, nil
+}
+
+func (a *account) beginDueGrantCheck(now time.Time) {
+	if a.rec.Renews() && !a.rec.Schedule.GrantCheck.At.After(now) {
 		// An exchange that follows the notice then waits for the answer. After an error, the scheduler begins the refresh.
 		_ = a.begin(health.Urgency{Urgent: true})
 	}
-	return model.NoticeChecking, nil
+}
+
+// NoteReplaced implements [model.AccountOperations].
+func (s *System) NoteReplaced(ctx context.Context, ref model.Ref, generation uint64) error {
+	_, err := s.update(ctx, ref, func(a *account) error {
+		switch {
+		case a.rec.State != model.StateActive, len(a.handBacks) > 0:
+			return nil
+		case a.canCheckGrant():
+			if err := a.apply((*protocol.Draft).SuspectReplacement); err != nil {
+				return err
+			}
+			a.beginDueGrantCheck(time.Now())
+		case a.rec.Credential.Generation == generation && !a.sys.isClosing(ref.Tenant):
+			return a.apply(func(d *protocol.Draft) { d.EndReplaced("") })
+		}
+		return nil
+	})
+	return err
 }
 
 // canCheckGrant reports whether there is a request that would show if the grant works.

@@ -34,7 +34,7 @@ func (s *System) DisconnectForTransfer(ctx context.Context, ref model.Ref, gener
 		if rec.Credential.Generation != generation || !isUnused && !wasTransferred {
 			return errNotTransferable
 		}
-		return a.disconnect(model.RevokeNever)
+		return a.disconnect(model.RevokeNever, model.ReasonGrantReplaced)
 	})
 }
 
@@ -47,11 +47,12 @@ func (s *System) disconnect(ctx context.Context, ref model.Ref, revoke model.Rev
 				return err
 			}
 		}
-		return a.disconnect(revoke)
+		return a.disconnect(revoke, "")
 	})
 }
 
-func (a *account) disconnect(revoke model.Revoke) error {
+// disconnect gives its event a reason, unless the application itself has asked for the disconnect.
+func (a *account) disconnect(revoke model.Revoke, reason string) error {
 	if !revoke.KeepsSharedGrant() {
 		if err := a.shard.revoker.ResumeAccount(a.sys.commitContext(), a.ref, revoke); err != nil {
 			return err
@@ -59,7 +60,7 @@ func (a *account) disconnect(revoke model.Revoke) error {
 	}
 	if a.rec.State != model.StateDisconnected {
 		d := a.draft()
-		d.Disconnect(revoke)
+		d.Disconnect(revoke, reason)
 		a.past(d).RecordLastImportedToken()
 		if err := a.shard.revoker.NoteDisconnect(d); err != nil {
 			return err

@@ -46,7 +46,7 @@ func (sh *shard) noteForeignAnswer(ans *protocol.Answer) {
 // mayBeMistake reports whether a refresh has ended with a refusal of the grant for which grantd knows no cause.
 func mayBeMistake(rec *model.Account, in *integration.Integration, f *model.Failure) bool {
 	spentSinceBackup := protocol.MayBeSpent(rec, in) && rec.Restored == model.RestoredWaiting
-	return f.Class == model.Terminal && !spentSinceBackup && !rec.GrantHadExpired(time.Now())
+	return f.Class == model.Terminal && !spentSinceBackup && !rec.IsProbablyReplaced() && !rec.GrantHadExpired(time.Now())
 }
 
 // incidentOfRefresh returns the id of the incident that the result of a refresh belongs to, or "". It is asked when the

@@ -122,7 +122,7 @@ func randomAccount(rng *rand.Rand, r model.Ref) model.Account {
 	a.Handover.Progress = model.HandoverProgress{State: states[rng.IntN(len(states))], Since: a.Handover.HandedBackAt, Delivery: word(rng)}
 	a.Handover.DropOutdatedProgress()
 	a.Schedule.UsedUntil = a.UpdatedAt
-	a.Schedule.GrantCheck = model.GrantCheck{At: a.CreatedAt, Generation: a.Credential.Generation, Begun: a.Handover.Observed}
+	a.Schedule.GrantCheck = model.GrantCheck{At: a.CreatedAt, Generation: a.Credential.Generation, Begun: a.Handover.Observed, Replaced: a.Handover.Observed}
 	if a.Credential.Generation%3 == 2 {
 		a.Credential.Carried = &model.CarriedToken{Generation: a.Credential.Generation - 1, IssuedAt: a.CreatedAt}
 	}

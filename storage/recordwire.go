@@ -231,6 +231,7 @@ func (m *message) account(a *model.Account) {
 	m.time(86, a.Schedule.GrantCheck.At)
 	m.number(87, a.Schedule.GrantCheck.Generation)
 	m.flag(88, a.Schedule.GrantCheck.Begun)
+	m.flag(89, a.Schedule.GrantCheck.Replaced)
 }
 
 func (m *message) otherGrants(g *model.OtherGrants) {

@@ -70,6 +70,11 @@ type NewIntegration struct {
 	// The day on which the client secret expires, such as `2027-06-30`. grantd warns 14 days ahead. A
 	// request that replaces the secret and repeats the stored day removes the day.
 	ClientSecretExpiresOn string `json:"client_secret_expires_on,omitempty" clean:"text" maxLength:"10"`
+	// What a link, a claim or an exchange does if it would take the grant of another active account.
+	// That happens where a consent invalidates the earlier tokens, as at Shopify and Zoom. `allow` is
+	// the default. With `refuse`, the other account keeps working, and the request ends as
+	// `already_connected` or `account_exists`.
+	OnTransfer string `json:"on_transfer,omitempty" clean:"word" values:"TransferAllow.."`
 	// Settings override fields of the provider's catalogue entry, such as token_url, token_auth_method,
 	// scope_separator and pkce.
 	Settings map[string]json.RawMessage `json:"-"`
@@ -123,9 +128,14 @@ type IntegrationInfo struct {
 	// and `integration` in the query. Your application then claims the install with a link.
 	InstallReturnURL string `json:"install_return_url,omitempty" maxLength:"2048"`
 	// The day on which the client secret expires, if an operator has recorded it.
-	ClientSecretExpiresOn string     `json:"client_secret_expires_on,omitempty" maxLength:"10"`
-	Logo                  *Logo      `json:"logo,omitempty"` // absent: none was uploaded
-	MCP                   *MCPServer `json:"mcp,omitempty"`
+	ClientSecretExpiresOn string `json:"client_secret_expires_on,omitempty" maxLength:"10"`
+	// What a link, a claim or an exchange does if it would take the grant of another active account.
+	// That happens where a consent invalidates the earlier tokens, as at Shopify and Zoom. `allow` is
+	// the default. With `refuse`, the other account keeps working, and the request ends as
+	// `already_connected` or `account_exists`.
+	OnTransfer string     `json:"on_transfer,omitempty" values:"TransferAllow.."`
+	Logo       *Logo      `json:"logo,omitempty"` // absent: none was uploaded
+	MCP        *MCPServer `json:"mcp,omitempty"`
 	// `misconfigured` means that the provider refuses your OAuth client.
 	State string `json:"state" values:"IntegrationOK.."`
 	// Why the integration is misconfigured. It is empty otherwise.
@@ -170,5 +180,6 @@ func (i IntegrationInfo) request() (n NewIntegration) {
 	n.Description = i.Description
 	n.InstallReturnURL = i.InstallReturnURL
 	n.ClientSecretExpiresOn = i.ClientSecretExpiresOn
+	n.OnTransfer = i.OnTransfer
 	return n
 }

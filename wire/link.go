@@ -77,6 +77,12 @@ const (
 	DuplicateRefuse    = "refuse"    // create no account, and end with the reason already_connected
 )
 
+// What an integration does if a consent would take the grant of another active account.
+const (
+	TransferAllow  = "allow"  // connect the new account; the other one gets an event with the reason grant_replaced
+	TransferRefuse = "refuse" // give the new tokens to the other account, and connect nothing
+)
+
 // Link is a connect link.
 //
 // It is returned once. Unless it has a ConfirmURL, any person who has it can connect an account, so give

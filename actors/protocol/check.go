@@ -37,6 +37,10 @@ func (d *Draft) SettleCheck(c Check) {
 	if !rec.Kind.Refreshes() && c.Asked.After(rec.LastCheck.At) {
 		a.LastCheck = model.Check{At: c.Asked.UTC(), Result: result}
 	}
+	if rec.IsProbablyReplaced() && result == model.CheckRefused { // The consent confirms the refusal.
+		d.EndReplaced(f.Message)
+		return
+	}
 	if c.IsGrantCheck && a.Schedule.GrantCheck.IsPending() {
 		d.settleProbe(f)
 	}

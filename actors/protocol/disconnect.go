@@ -8,8 +8,9 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
-// Disconnect destroys the account's tokens, and leaves its grant to be revoked as revoke says.
-func (d *Draft) Disconnect(revoke model.Revoke) {
+// Disconnect destroys the account's tokens, and leaves its grant to be revoked as revoke says. reason is that of
+// the event, and may be empty.
+func (d *Draft) Disconnect(revoke model.Revoke, reason string) {
 	a := &d.After
 	a.Revoke = cmp.Or(revoke, model.RevokeAuto)
 	d.Revoke = ToRevoke(model.NewID(), *a, d.Now)
@@ -30,14 +31,16 @@ func (d *Draft) Disconnect(revoke model.Revoke) {
 	a.Handover.AdoptedAt = time.Time{}
 	a.Handover.HandedBackAt = time.Time{}
 	a.Credential.ExpiresAt, a.Credential.RefreshExpiresAt = time.Time{}, time.Time{}
-	d.Event(model.EventDisconnected)
-	d.Line(model.WhatDisconnected, "", "")
+	d.Event(model.EventDisconnected).Reason = reason
+	d.Line(model.WhatDisconnected, reason, "")
 	switch {
 	case !a.Kind.Refreshes(): // An API key or a password is no grant.
 	case !holdsTokens(d.Rec):
 		d.Line(model.WhatRevocationSkipped, model.ReasonNoTokens, "there was no token to revoke")
 	case d.Rec.Handover.Observed:
 		d.Line(model.WhatRevocationSkipped, model.ReasonObserved, "another system uses the grant")
+	case reason == model.ReasonGrantReplaced:
+		d.Line(model.WhatRevocationSkipped, model.ReasonNotWanted, "the same person or shop has consented again, and another account has taken the tokens")
 	case revoke == model.RevokeNever:
 		d.Line(model.WhatRevocationSkipped, model.ReasonNotWanted, "the account was disconnected with revoke=never")
 	}

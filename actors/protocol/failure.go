@@ -113,6 +113,10 @@ const invalidGrantCauses = "the grant has expired or was revoked, or a copy of g
 // failTerminally ends the account's grant: the provider says that it has ended.
 func (s *settlement) failTerminally(rec *model.Account, ans *Answer) {
 	f, reason := ans.Failure, ans.Failure.Code
+	if rec.IsProbablyReplaced() && f.Sent {
+		s.EndReplaced(f.Message)
+		return
+	}
 	e := refusal.Event{Kind: refusal.Invalid, Asked: rec.Claim.At}
 	switch {
 	case rec.Reason == model.ReasonOutcomeLost && f.Sent:

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/actors/health"
+	"github.com/grantd/grantd/actors/refusal"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/instant"
 )
@@ -18,9 +19,27 @@ func (d *Draft) RequestGrantCheck(notBefore time.Time) bool {
 	if before.IsPending() && !before.Begun && before.Generation == a.Credential.Generation {
 		return false
 	}
-	a.Schedule.GrantCheck = model.GrantCheck{At: instant.Max(notBefore, d.Now), Generation: a.Credential.Generation}
+	a.Schedule.GrantCheck = model.GrantCheck{At: instant.Max(notBefore, d.Now), Generation: a.Credential.Generation, Replaced: a.IsProbablyReplaced()}
 	d.PlanAfterNotice(a)
 	return true
+}
+
+// SuspectReplacement records that a later consent has probably invalidated the account's tokens. Its check is due at
+// once, because nobody can replay a consent.
+func (d *Draft) SuspectReplacement() {
+	a := &d.After
+	a.Schedule.GrantCheck = model.GrantCheck{At: d.Now, Generation: a.Credential.Generation, Replaced: true}
+	d.PlanAfterNotice(a)
+}
+
+// replacedDetail names no other account, which may be another tenant's (I7).
+const replacedDetail = "the same person or shop has consented again, and the provider keeps only the tokens of the latest consent"
+
+// EndReplaced changes an account to needs_reauth because a later consent has invalidated its tokens.
+func (d *Draft) EndReplaced(providerMessage string) {
+	d.After.Claim = nil
+	d.Step(refusal.Event{Kind: refusal.Revoked})
+	d.NeedsReauth(model.ReasonGrantReplaced, replacedDetail, providerMessage)
 }
 
 // BeginGrantCheck records that a request is about to be sent, which serves as the grant check if there is one.

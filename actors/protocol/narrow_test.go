@@ -52,7 +52,7 @@ func TestNarrowAnswerAfterADisconnectRevokesTheDefaultToken(t *testing.T) {
 	rec := withAssumedExpiry()
 	ans := narrowSuccess(&rec)
 	disconnect := NewDraft(&rec, given().Planner, "n1")
-	disconnect.Disconnect(model.RevokeAuto)
+	disconnect.Disconnect(model.RevokeAuto, "")
 	d := NewDraft(&disconnect.After, given().Planner, "n1")
 	if !d.RevokeLate(&ans, nil) {
 		t.Fatal("nothing is revoked")

@@ -170,7 +170,7 @@ func (a *account) apply(t *testing.T, now time.Time, kind refusal.Kind, options 
 	case kind == refusal.HandedBack:
 		d.HandBack(false)
 	case kind == refusal.Disconnected:
-		d.Disconnect(model.RevokeNever)
+		d.Disconnect(model.RevokeNever, "")
 	case kind == refusal.Revoked:
 		d.Step(refusal.Event{Kind: kind})
 		d.NeedsReauth(model.ReasonRevokedAtProvider, "", "")

@@ -93,6 +93,13 @@ func (r *Revoker) spareOthers(ctx context.Context, res result, in *integration.I
 		return res, nil
 	}
 	res.revealsOthers = true
+	if a.Revoke != model.RevokeDiscarded { // Whoever discards a grant has looked for waiting ones.
+		if awaited, err := r.isAwaited(ctx, "", a); awaited || err != nil {
+			res.spared, res.deferred = true, r.defers(a, in)
+			res.skip(model.ReasonGrantShared, "a link or an install that waits for its account has the same grant, which a revocation would end")
+			return res, err
+		}
+	}
 	held, err := r.resumeIfLast(ctx, a)
 	if held {
 		res.spared = true

@@ -45,14 +45,15 @@ func (r *Revoker) hasTokenHolder(ctx context.Context, a *model.Account) (bool, e
 }
 
 // isAwaited reports whether a link or an unclaimed install holds a grant of a record's person, which may have the same
-// tokens. Ask it before the accounts, because a link keeps its grant until the account is stored.
-func (r *Revoker) isAwaited(ctx context.Context, a *model.Account) (bool, error) {
+// tokens. Ask it before the accounts, because a link keeps its grant until the account is stored. An
+// unidentified grant of the integration counts too, unless integration is empty.
+func (r *Revoker) isAwaited(ctx context.Context, integration string, a *model.Account) (bool, error) {
 	if r.cfg.Organisations == nil {
 		return false, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, holdersTimeout)
 	defer cancel()
-	awaited, err := r.cfg.Organisations.HasUnconfirmedGrant(ctx, a.Integration, grantIDs(a))
+	awaited, err := r.cfg.Organisations.HasUnconfirmedGrant(ctx, integration, grantIDs(a))
 	if err != nil {
 		return false, fmt.Errorf("%w: %w", errHolders, err)
 	}

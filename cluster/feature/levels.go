@@ -60,7 +60,9 @@ var (
 
 	WebhookSecrets = added(Release1_2, "secrets that verify the webhooks of providers")
 
-	ConsentRounds = added(Release1_3, "links that ask for consent in a second round")
+	ConsentRounds      = added(Release1_3, "links that ask for consent in a second round")
+	LentGrants         = added(Release1_3, "links whose waiting grant has repaired an account")
+	ForbiddenTransfers = added(Release1_3, "integrations that refuse transfers")
 )
 
 // Setting returns the feature of a field of the catalogue. An older node cannot use a provider or an integration

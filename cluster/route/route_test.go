@@ -154,6 +154,9 @@ func (n *node) NoteRevoked(ctx context.Context, _ model.Ref, _ model.RevocationN
 func (n *node) CheckGrant(ctx context.Context, _ model.Ref) (model.NoticeResult, error) {
 	return model.NoticeChecking, n.do(ctx, "grant-check")
 }
+func (n *node) NoteReplaced(ctx context.Context, _ model.Ref, _ uint64) error {
+	return n.do(ctx, "replaced")
+}
 func (n *node) NoteHandout(ctx context.Context, _ model.Ref, _ model.Handout) error {
 	return n.do(ctx, "handout")
 }
@@ -354,6 +357,7 @@ var every = map[string]func(ctx context.Context, r *rig) error{
 		_, err := r.CheckGrant(ctx, crm)
 		return err
 	},
+	"replaced": func(ctx context.Context, r *rig) error { return r.NoteReplaced(ctx, crm, 7) },
 	"hand-back": func(ctx context.Context, r *rig) error {
 		_, err := r.HandBack(ctx, crm)
 		return err

@@ -375,6 +375,17 @@ func (r *Router) CheckGrant(ctx context.Context, ref model.Ref) (model.NoticeRes
 	})
 }
 
+// NoteReplaced tells the shard's leader that a later consent has probably invalidated the account's tokens.
+func (r *Router) NoteReplaced(ctx context.Context, ref model.Ref, generation uint64) error {
+	_, err := change(ctx, r, &request[struct{}]{
+		shard: r.cfg.ShardOf(ref), idempotent: true,
+		do: func(ctx context.Context, node string) (struct{}, error) {
+			return struct{}{}, r.at(node).NoteReplaced(ctx, ref, generation)
+		},
+	})
+	return err
+}
+
 // Offer sends an answer from this node's journal to the owner of its account.
 func (r *Router) Offer(ctx context.Context, ref model.Ref, entry []byte) (taken bool, err error) {
 	return change(ctx, r, &request[bool]{

@@ -132,6 +132,10 @@ var kinds = map[reflect.Type]kind{
 		func(ctx context.Context, o Owned, ref model.Ref, _ *rpcpb.Ref) (*rpcpb.Response, error) {
 			return noticedAnswer(o.CheckGrant(ctx, ref))
 		}),
+	reflect.TypeFor[*rpcpb.Request_Replaced](): account(owned, (*rpcpb.Request).GetReplaced,
+		func(ctx context.Context, o Owned, ref model.Ref, m *rpcpb.ReplacedRequest) (*rpcpb.Response, error) {
+			return notedAnswer(o.NoteReplaced(ctx, ref, m.GetGeneration()))
+		}),
 	reflect.TypeFor[*rpcpb.Request_ReplicaToken](): account(owned, (*rpcpb.Request).GetReplicaToken,
 		func(ctx context.Context, o Owned, ref model.Ref, m *rpcpb.TokenRequest) (*rpcpb.Response, error) {
 			t, err := o.ReplicaToken(ctx, ref, duration(m.GetMinTtlMs()))
@@ -402,6 +406,11 @@ func (n otherNode) NoteRevoked(ctx context.Context, ref model.Ref, notice model.
 // CheckGrant implements model.AccountOperations.
 func (n otherNode) CheckGrant(ctx context.Context, ref model.Ref) (model.NoticeResult, error) {
 	return ask(ctx, n, &rpcpb.Request{Kind: &rpcpb.Request_CheckGrant{CheckGrant: toRef(ref)}}, (*rpcpb.Response).GetNoticed, fromNoticed)
+}
+
+// NoteReplaced implements model.AccountOperations.
+func (n otherNode) NoteReplaced(ctx context.Context, ref model.Ref, generation uint64) error {
+	return n.note(ctx, &rpcpb.Request{Kind: &rpcpb.Request_Replaced{Replaced: &rpcpb.ReplacedRequest{Ref: toRef(ref), Generation: generation}}})
 }
 
 func noticedAnswer(result model.NoticeResult, err error) (*rpcpb.Response, error) {

@@ -112,6 +112,8 @@ func (nobody) Retry(context.Context, model.Ref) (model.AccountView, error) {
 func (nobody) NoteRevoked(context.Context, model.Ref, model.RevocationNotice) (model.NoticeResult, error) {
 	return "", nil
 }
+func (nobody) NoteReplaced(context.Context, model.Ref, uint64) error { return model.ErrNotFound }
+
 func (nobody) CheckGrant(context.Context, model.Ref) (model.NoticeResult, error) {
 	return "", nil
 }

@@ -99,6 +99,7 @@ func calls() []call {
 		{"check of a credential", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").CheckCredential(ctx, crm) }, []any{crm}, sample()},
 		{"describe", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").Describe(ctx, crm, false) }, []any{crm}, sample()},
 		{"retry", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").Retry(ctx, crm) }, []any{crm}, sample()},
+		{"replaced grant", func(ctx context.Context, p *rpc.Peers) (any, error) { return nil, p.At("n2").NoteReplaced(ctx, crm, 7) }, []any{crm, uint64(7)}, nil},
 		{"check of a grant", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").CheckGrant(ctx, crm) }, []any{crm}, model.NoticeChecking},
 		{"notice", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").NoteRevoked(ctx, crm, notice) }, []any{crm, notice}, model.NoticeNewer},
 		{"disconnect for a transfer", func(ctx context.Context, p *rpc.Peers) (any, error) {

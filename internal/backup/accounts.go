@@ -116,7 +116,7 @@ func (r *restorer) marked(before *model.Account, made time.Time, one *Restored) 
 // deletion has revoked the grant, and a quiet cluster would wait for its provider in vain.
 func (r *restorer) disconnected(before *model.Account) model.Change {
 	d := protocol.NewDraft(before, schedule.Planner{Integration: &integration.Integration{ID: before.Integration}, Now: r.began.UTC()}, "")
-	d.Disconnect(model.RevokeNever)
+	d.Disconnect(model.RevokeNever, "")
 	d.Finish()
 	return d.Change
 }

@@ -222,7 +222,7 @@ func TestALateApproval(t *testing.T) {
 					approval = r.blocked(link)
 				}
 				<-time.After(c.after)
-				if n, err := r.sweep(t.Context(), time.Now()); n > 0 || err != nil {
+				if n, err := r.links.RemoveExpired(t.Context(), time.Now()); n > 0 || err != nil {
 					t.Fatalf("%d links were swept, %v", n, err)
 				}
 				if c.reported && r.answerApproval(approval, "admin_consent=True").Outcome != OutcomeApprovalReported {
@@ -236,7 +236,7 @@ func TestALateApproval(t *testing.T) {
 					t.Error("the account was not connected")
 				}
 				<-time.After(22*day - c.after)
-				if n, err := r.sweep(t.Context(), time.Now()); n != 1 || err != nil {
+				if n, err := r.links.RemoveExpired(t.Context(), time.Now()); n != 1 || err != nil {
 					t.Errorf("in the end, %d links were swept, %v", n, err)
 				}
 			})

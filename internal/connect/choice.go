@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"time"
 
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -42,7 +43,7 @@ func (r *record) choiceMode() model.ChoiceMode {
 // duplicatesBeforeChoice returns the [model.AuthorizationRequest.Duplicates] of a link. One that always asks looks for
 // a duplicate only after the choice.
 func (r *record) duplicatesBeforeChoice() *model.Match {
-	if r.OnDuplicate == AddDuplicate || r.ChooseOrganisation || r.Reconnects {
+	if r.OnDuplicate == intake.AddDuplicate || r.ChooseOrganisation || r.Reconnects {
 		return nil
 	}
 	return &model.Match{User: r.User, Shared: r.User == ""}

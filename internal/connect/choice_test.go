@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -96,7 +97,7 @@ func TestAGrantWithoutAChoiceIsRevoked(t *testing.T) {
 func TestAChosenOrganisationMayBeADuplicate(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		both := profileOf("ada", "a", "b")
-		options := Options{ChooseOrganisation: true, OnDuplicate: RefuseDuplicate}
+		options := Options{ChooseOrganisation: true, OnDuplicate: intake.RefuseDuplicate}
 		r.pick(r.signIn(NewLink{Ref: first, Options: options}, both), 1)
 		v := r.pick(r.signIn(NewLink{Options: options}, both), 1)
 		if v = r.pick(v, 2); v.Outcome != OutcomeDuplicate {

@@ -1,6 +1,7 @@
 package connect
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -9,8 +10,8 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/cluster/feature"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/profile"
 )
 
 // A link can claim an install that has started at the provider; package install keeps those. The installer confirms
@@ -36,8 +37,6 @@ type Installs interface {
 	// Take gives an install to one link, which can repeat the call. With withTokens, it returns [ErrNoInstall] if
 	// the install's tokens have stopped working. Other errors are those of Open.
 	Take(ctx context.Context, id, link string, withTokens bool) error
-	// EndTokens erases the tokens of the unclaimed installs of an install's external account, which a consent has ended.
-	EndTokens(ctx context.Context, id string) error
 	// IsTakenBy reports whether Take has succeeded for a link.
 	IsTakenBy(id, link string) (bool, error)
 }
@@ -47,21 +46,24 @@ type Install struct {
 	Integration string
 	Variables   map[string]string
 	Grant       model.Grant // It has a Profile.
-	ReceivedAt  time.Time
+	// The provider has issued the grant between SentAt and ReceivedAt.
+	SentAt, ReceivedAt time.Time
 	// ReturnURL is the provider's page to which the person must go back; empty: there is none.
 	ReturnURL string
-	// Spent is set if Grant has no tokens, because a later install has ended them or an existing account has them.
-	// TakenBy is that account.
+	// Spent is set if Grant has no tokens, because an existing account has them, or a node of release 1.2.0 has erased
+	// outdated ones. TakenBy is that account.
 	Spent   bool
 	TakenBy model.Ref
-	// Overlaps is set if another code of the external account was exchanged at the same time. Either may have ended the
-	// tokens of the other.
-	Overlaps bool
 }
 
-// ImportFor returns the import of the install's grant into an account.
-func (i *Install) ImportFor(ref model.Ref) model.Import {
-	return imported(&record{Tenant: ref.Tenant, Account: ref.ID, Integration: i.Integration}, i.Variables, i.Grant, i.ReceivedAt)
+// GrantFor returns the install's grant. into describes its account, and is empty while there is none.
+func (i *Install) GrantFor(into model.Import) intake.Grant {
+	into.Integration, into.Variables = i.Integration, i.Variables
+	g := intake.Grant{Import: i.Grant.Import(into, i.ReceivedAt), Answer: &i.Grant, SentAt: i.SentAt, ReceivedAt: i.ReceivedAt}
+	if i.TakenBy != (model.Ref{}) {
+		g.Loan = &intake.Loan{Tenant: i.TakenBy.Tenant, Account: i.TakenBy.ID}
+	}
+	return g
 }
 
 // installCopy marks a held grant as the copy of an install's grant.
@@ -71,9 +73,6 @@ type installCopy struct {
 	// ReceivedAt is that of the install.
 	ReceivedAt time.Time `json:"received_at,omitzero"`
 }
-
-// staleInstall is the age at which an install's grant is checked after its claim. The app may have been uninstalled.
-const staleInstall = 5 * time.Minute
 
 // prepareClaim checks a request for a link that claims an install, and adds what the install says. It returns the
 // provider's page to which the person must go back.
@@ -165,97 +164,48 @@ func (c *Connect) ClaimInstall(ctx context.Context, link, cookie, browser string
 	if err != nil {
 		return Started{}, err
 	}
-	what := imported(r, install.Variables, install.Grant, install.ReceivedAt)
+	grant := install.GrantFor(r.into(nil))
+	grant.WaitsIn = r.Install
 	if in.fetches() {
-		installation(&what)
-		c.nameAsProvider(ctx, &what)
-	}
-	copied := &installCopy{ReceivedAt: install.ReceivedAt}
-	if install.Spent {
-		isOwn, err := c.mayNameAccount(ctx, r, install.TakenBy)
-		if err != nil {
-			return Started{}, err
-		}
-		if !isOwn {
-			return c.begin(ctx, name, r, in, browser, flow{Variables: r.Variables})
-		}
-		copied.Account = install.TakenBy.ID
-		what.Profile = nil // The account keeps its choice of an organisation.
+		installation(&grant.Import)
+		c.nameAsProvider(ctx, &grant.Import)
 	}
 	now := time.Now().UTC()
 	done := flow{State: hashOf("state", secret), Browser: hashOf("browser", browser), StartedAt: now, ExpiresAt: now, Step: stepDone}
-	err = c.hold(ctx, name, r, what, confirmationOf(secret+"\x00"+browser), done.State, func(r *record) {
+	plan, err := c.intake.PlanClaim(ctx, grant, c.request(name, r))
+	switch {
+	case errors.Is(err, intake.ErrConnectedElsewhere):
+		return toCallback, c.refuseClaim(ctx, name, done)
+	case err != nil:
+		return Started{}, err
+	case plan.NeedsConsent:
+		return c.begin(ctx, name, r, in, browser, flow{Variables: r.Variables})
+	case plan.Account.ID != "": // The account keeps its tokens, and its choice of an organisation.
+		grant.Credential, grant.Profile = model.OAuthGrant{}, nil
+	}
+	grant.Loan = nil // installCopy has it.
+	err = c.hold(ctx, name, r, grant, confirmationOf(secret+"\x00"+browser), done.State, func(r *record) {
 		r.Flows = append(r.Flows, done)
-		r.Held.Copy = copied
+		r.Held.Copy = &installCopy{Account: plan.Account.ID, ReceivedAt: install.ReceivedAt}
 	})
 	return toCallback, err
 }
 
-// mayNameAccount reports whether an account is the link's own, or one that the link would treat as a duplicate.
-func (c *Connect) mayNameAccount(ctx context.Context, r *record, ref model.Ref) (bool, error) {
-	isVisible := len(r.Visible) == 0 || slices.Contains(r.Visible, ref.ID)
-	mayBeDuplicate := !r.Active && r.OnDuplicate != AddDuplicate && isVisible
-	if ref.Tenant != r.Tenant || ref != r.ref() && !mayBeDuplicate {
-		return false, nil
-	}
-	a, err := c.accounts.Account(ctx, ref)
-	if errors.Is(err, model.ErrNotFound) {
-		return false, nil
-	}
-	return a.User == r.User && a.Integration == r.Integration && a.State == model.StateActive, err
-}
-
-// storeClaimed stores the confirmed grant of a link that claims an install.
-func (c *Connect) storeClaimed(ctx context.Context, name string, r *record, in model.Import) (a model.AccountView, err error) {
-	copied := r.Held.Copy
-	isInAccount := copied != nil && copied.Account != ""
-	if !isInAccount {
-		if err := c.checkSameServer(ctx, r, &in); err != nil {
-			return a, err
+// refuseClaim records a flow that has failed because another account may not lose the grant.
+func (c *Connect) refuseClaim(ctx context.Context, name string, f flow) error {
+	f.end(ending{outcome: OutcomeDuplicate})
+	_, err := c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
+		if slices.ContainsFunc(r.Flows, func(other flow) bool { return bytes.Equal(other.State, f.State) }) {
+			return false, nil, nil
 		}
-	}
-	if r.Held.Loan != nil {
-		return c.storeLent(ctx, name, r, in)
-	}
-	if err := c.takeInstall(ctx, name, r); err != nil {
-		return a, err
-	}
-	if isInAccount {
-		a, err = c.reinstalledAccount(ctx, r, copied.Account)
-	} else {
-		a, err = c.storeOnce(ctx, name, r, in)
-	}
-	if err == nil && copied != nil && time.Since(copied.ReceivedAt) > staleInstall {
-		c.checkGrant(ctx, a.Ref)
-	}
-	return a, err
-}
-
-// checkSameServer refuses a claim that would move an existing account to another server, such as another shop. The
-// account cannot tell by itself if the provider names no person. A server may have several names, so equal profiles pass.
-func (c *Connect) checkSameServer(ctx context.Context, r *record, in *model.Import) error {
-	had, err := c.accounts.Account(ctx, r.ref())
-	of, _ := c.integration(r.Integration)
-	switch {
-	case errors.Is(err, model.ErrNotFound):
-		return nil
-	case err != nil || r.AllowOtherIdentity || sameServer(&of.Entry, had.Variables, in.Variables):
-		return err
-	}
-	p, err := c.openProfile(ctx, &had.Account)
-	if err != nil || in.Profile != nil && profile.Same(*in.Profile, p) {
-		return err
-	}
-	return &model.Unavailable{
-		Err: model.ErrOtherIdentity, Reason: "the install is of another external account than the account has; a link with allow_other_identity accepts that",
-	}
+		r.Flows = append(r.Flows, f)
+		return true, []model.Event{r.event(model.EventLinkFailed, string(OutcomeDuplicate))}, nil
+	})
+	return err
 }
 
 // takeInstall makes the install the link's own, before its confirmed grant is stored.
 func (c *Connect) takeInstall(ctx context.Context, name string, r *record) error {
-	if err := c.checkStillOpen(name); err != nil {
-		return err
-	}
 	copied := r.Held.Copy
 	err := c.installs.Take(ctx, r.Install, name, copied != nil && copied.Account == "")
 	switch {
@@ -264,31 +214,5 @@ func (c *Connect) takeInstall(ctx context.Context, name string, r *record) error
 	case copied == nil: // The grant comes from a new consent, and does not depend on the install.
 		return nil
 	}
-	return endedError("install_ended")
-}
-
-// reinstalledAccount returns the account that has taken the tokens of the link's install, as [Connect.storeOnce] would.
-func (c *Connect) reinstalledAccount(ctx context.Context, r *record, id string) (model.AccountView, error) {
-	ref := r.refOr(id)
-	if ref != r.ref() && r.OnDuplicate == RefuseDuplicate {
-		return model.AccountView{}, &DuplicateError{Account: ref}
-	}
-	a, err := c.accounts.Account(ctx, ref)
-	if errors.Is(err, model.ErrNotFound) {
-		return a, endedError(reasonRevoked)
-	}
-	return a, err
-}
-
-// ownsHeld reports whether the link may revoke the grant that it holds.
-func (c *Connect) ownsHeld(name string, r *record) (bool, error) {
-	switch copied := r.Held.Copy; {
-	case r.Held.Loan != nil:
-		return false, nil
-	case copied == nil:
-		return true, nil
-	case copied.Account != "":
-		return false, nil
-	}
-	return c.installs.IsTakenBy(r.Install, name)
+	return &intake.Ended{Err: endedError("install_ended")}
 }

@@ -5,10 +5,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -47,7 +47,7 @@ type Confirmed struct {
 // If a session's link has refused a duplicate, Confirm returns the existing account. The web component has chosen
 // that policy and asks the person what to do, so the application must send them back as after a success.
 //
-// Other errors: model.ErrNotFound for an unknown code; [ErrNotHeld]; [ErrDuplicate]; and those with which the account refuses an
+// Other errors: model.ErrNotFound for an unknown code; [ErrNotHeld]; [intake.ErrDuplicate]; and those with which the account refuses an
 // import, such as model.ErrOtherIdentity, which also drop the grant. After a temporary error, the confirmation may
 // have been recorded, and then [Connect.Sweep] stores the account.
 func (c *Connect) Confirm(ctx context.Context, by Confirmation) (Confirmed, error) {
@@ -78,15 +78,17 @@ func (c *Connect) Confirm(ctx context.Context, by Confirmation) (Confirmed, erro
 		a, err = c.storeHeld(ctx, name, r)
 	case h.Step == stepDone:
 		a, err = c.accounts.Account(ctx, r.connectedRef())
+	case h.Reason == string(OutcomeDuplicate) && r.Duplicate == "":
+		err = intake.ErrConnectedElsewhere
 	case h.Reason == string(OutcomeDuplicate):
-		err = &DuplicateError{Account: r.refOr(r.Duplicate)}
+		err = &intake.DuplicateError{Account: r.refOr(r.Duplicate)}
 	case h.Reason == string(OutcomeOtherIdentity):
 		err = model.ErrOtherIdentity
 	default:
 		err = ErrNotHeld
 	}
 	outcome, reason := OutcomeDone, ""
-	refusal, isDuplicate := errors.AsType[*DuplicateError](err)
+	refusal, isDuplicate := errors.AsType[*intake.DuplicateError](err)
 	if isDuplicate && r.OfSession {
 		outcome, reason = OutcomeDuplicate, string(OutcomeDuplicate)
 		a, err = c.accounts.Account(ctx, refusal.Account)
@@ -147,98 +149,74 @@ func (r *record) release() {
 	r.Held.Grant, r.KeepUntil = nil, time.Now().UTC().Add(keepAfter)
 }
 
-// storeHeld stores the account of a link whose grant waits no longer. If the account refuses the grant, it is dropped.
+// storeHeld admits the grant of a link that waits no longer, and records the result.
 func (c *Connect) storeHeld(ctx context.Context, name string, r *record) (model.AccountView, error) {
-	a, err := c.importHeld(ctx, name, r)
-	duplicate := r.duplicateIn(&a, err)
-	reason := OutcomeNotStored
-	switch {
-	case err == nil:
-		_, failed := c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
-			if r.Held == nil {
-				return false, nil, nil
-			}
-			write := r.holdsGrant()
-			r.Held.Step, r.Held.Reason = stepDone, ""
-			r.Held.Missing, r.Duplicate = a.Scopes.Missing(), duplicate
-			r.release()
-			return write, nil, nil // the account's own event reports it
-		})
-		c.logUnsettled(r, failed)
-		return a, nil
-	case errors.Is(err, ErrDuplicate):
-		reason = OutcomeDuplicate
-	case errors.Is(err, model.ErrOtherIdentity):
-		reason = OutcomeOtherIdentity
-	case errors.Is(err, model.ErrProviderUnavailable):
-		reason, err = OutcomeUnidentified, ErrNotHeld
-	case errors.Is(err, ErrEnded):
-		reason, err = OutcomeEnded, ErrNotHeld
-	case errors.Is(err, model.ErrExists), errors.Is(err, model.ErrInvalid), errors.Is(err, model.ErrDisconnected):
-	default:
-		return a, err
+	admitted, err := c.admitConfirmed(ctx, name, r)
+	if err != nil && !intake.IsRefusal(err) {
+		return model.AccountView{}, err
 	}
-	mayTryAgain := r.ConfirmURL == "" && (reason == OutcomeOtherIdentity || reason == OutcomeUnidentified)
-	if reason == OutcomeDuplicate || mayTryAgain {
-		c.noteHeldRefused(ctx, name, r, reason, duplicate)
-		c.logUnsettled(r, c.forget(ctx, name, r.Held.Code, ending{outcome: reason, duplicate: duplicate}))
-	} else {
-		c.logUnsettled(r, c.dropAt(ctx, name, stepTaken, string(reason)))
+	end := r.endingOf(&admitted.Account, err)
+	if errors.Is(err, intake.ErrOutdated) {
+		end.outcome = OutcomeEnded
 	}
-	return a, err
-}
-
-// noteHeldRefused is [Connect.noteRefused] for a held grant.
-func (c *Connect) noteHeldRefused(ctx context.Context, name string, r *record, reason Outcome, duplicate string) {
-	if owns, _ := c.ownsHeld(name, r); !owns { // If that is not known, the grant is left alone.
-		return
-	}
-	in, err := c.openHeld(ctx, name, r)
-	switch {
-	case err != nil:
-		c.log.Warn("a refused grant could not be counted", "account", r.ref().String(), "err", err)
-	case reason == OutcomeDuplicate:
-		c.noteRefused(ctx, r.refOr(duplicate), in, model.RefusedDuplicate)
-	case reason == OutcomeOtherIdentity:
-		c.noteRefused(ctx, r.connectedRef(), in, model.RefusedOtherPerson)
-	default:
-		c.noteRefused(ctx, r.connectedRef(), in, model.RefusedUnidentified)
-	}
-}
-
-// forget drops the held grant with a code without revoking it. One write does that, so that no sweep finds the grant.
-func (c *Connect) forget(ctx context.Context, name string, code []byte, end ending) error {
-	_, err := c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
-		switch {
-		case r.Held == nil || r.Held.Step != stepTaken || !bytes.Equal(r.Held.Code, code):
+	code := r.Held.Code
+	_, failed := c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
+		isSameGrant := r.holdsGrant() && bytes.Equal(r.Held.Code, code)
+		if !isSameGrant || err != nil && r.Held.Step != stepTaken {
 			return false, nil, nil
-		case r.ConfirmURL == "":
-			return true, r.reopen(end), nil
 		}
-		r.Duplicate = end.duplicate
-		r.release()
-		return true, r.drop(string(end.outcome)), nil
+		return true, r.endHeld(end, admitted.IsUnsettled), nil
 	})
-	return err
+	c.logUnsettled(r, failed)
+	if end.outcome == OutcomeUnidentified || end.outcome == OutcomeEnded {
+		err = ErrNotHeld
+	}
+	return admitted.Account, err
 }
 
-// importHeld imports the held grant. An earlier try may have succeeded without a record of that, so it does not
+// endHeld records what has become of a held grant. With keepsGrant, the sweep has yet to discard it.
+func (r *record) endHeld(end ending, keepsGrant bool) (events []model.Event) {
+	mayTryAgain := slices.Contains([]Outcome{OutcomeOtherIdentity, OutcomeUnidentified, OutcomeDuplicate}, end.outcome)
+	switch {
+	case mayTryAgain && r.ConfirmURL == "":
+		return r.reopen(end)
+	case end.outcome == OutcomeDone: // The account's own event reports it.
+		r.Held.Step, r.Held.Reason = stepDone, ""
+		r.Held.Missing = end.missing
+	default:
+		events = r.drop(string(end.outcome))
+	}
+	if end.outcome == OutcomeDone || end.outcome == OutcomeDuplicate {
+		r.Duplicate = end.duplicate
+	}
+	if !keepsGrant {
+		r.release()
+	}
+	return events
+}
+
+// admitConfirmed admits the held grant. An earlier try may have succeeded without a record of that, so it does not
 // bring back an account that was disconnected since the confirmation.
-func (c *Connect) importHeld(ctx context.Context, name string, r *record) (model.AccountView, error) {
+func (c *Connect) admitConfirmed(ctx context.Context, name string, r *record) (intake.Result, error) {
+	request := c.request(name, r)
 	switch had, err := c.accounts.Account(ctx, r.ref()); {
 	case err != nil && !errors.Is(err, model.ErrNotFound):
-		return model.AccountView{}, err
+		return intake.Result{}, err
 	case had.State == model.StateDisconnected && had.UpdatedAt.After(r.Held.TakenAt):
-		return model.AccountView{}, model.ErrDisconnected
-	}
-	in, err := c.openHeld(ctx, name, r)
-	if err != nil {
-		return model.AccountView{}, err
+		request.Refusal = model.ErrDisconnected
 	}
 	if r.Install != "" {
-		return c.storeClaimed(ctx, name, r, in)
+		request.Take = func(ctx context.Context) error { return c.takeInstall(ctx, name, r) }
 	}
-	return c.storeOnce(ctx, name, r, in)
+	return c.admitHeld(ctx, name, r, request)
+}
+
+func (c *Connect) admitHeld(ctx context.Context, name string, r *record, request intake.Request) (intake.Result, error) {
+	grant, err := c.heldGrant(ctx, name, r)
+	if err != nil {
+		return intake.Result{}, err
+	}
+	return c.intake.Admit(ctx, grant, request)
 }
 
 // dropAt drops and discards the grant of a link, unless the link has left a step by now.
@@ -255,135 +233,37 @@ func (c *Connect) dropAt(ctx context.Context, name string, at step, reason strin
 	return c.discard(ctx, name, r)
 }
 
-// discard hands a dropped grant over to be revoked. It leaves that to a later sweep while another link may hold the
-// same grant: a person who has followed two links and confirms the second must not lose it.
+// discard hands a dropped grant over, and removes it from the link. If that has to wait, a later sweep does it.
 func (c *Connect) discard(ctx context.Context, name string, r *record) error {
 	if !r.holdsGrant() {
 		return nil
 	}
-	others, err := c.holding()
-	if err != nil {
+	if isSettled, err := c.admitDropped(ctx, name, r); !isSettled {
 		return err
 	}
-	for _, o := range others {
-		if o.Held.Step != stepFailed && r.mayHoldSameGrant(o) {
-			return nil
-		}
-	}
-	if err := c.revokeUnlessDuplicate(ctx, name, r); err != nil {
-		return err
-	}
-	_, err = c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
+	_, err := c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
 		r.release()
 		return true, nil, nil
 	})
 	return err
 }
 
-// mayHoldSameGrant reports whether revoking the grant of one link could end that of another. If the provider does
-// not name its users, that is assumed of two links for one account or one user.
-func (r *record) mayHoldSameGrant(o *record) bool {
-	if len(r.Held.GrantID) > 0 && len(o.Held.GrantID) > 0 {
-		return bytes.Equal(r.Held.GrantID, o.Held.GrantID)
+// admitDropped admits a grant that its link will not store. It may still repair an account.
+func (c *Connect) admitDropped(ctx context.Context, name string, r *record) (isSettled bool, err error) {
+	request := c.request(name, r)
+	switch ended := request.CheckOpen(); {
+	case errors.Is(ended, ErrEnded):
+		request.Refusal = ended
+	case r.Held.Reason == string(OutcomeEnded):
+		request.Refusal = &intake.Ended{Err: ErrEnded}
+	case r.Held.Reason == string(OutcomeOtherIdentity):
+		request.Refusal = model.ErrOtherIdentity
+	default:
+		request.Refusal = ErrNotHeld
 	}
-	return r.Tenant == o.Tenant && r.Integration == o.Integration && (r.Account == o.Account || r.User != "" && r.User == o.User)
-}
-
-func (c *Connect) revokeUnlessDuplicate(ctx context.Context, name string, r *record) error {
-	if owns, err := c.ownsHeld(name, r); !owns {
-		return err
+	admitted, err := c.admitHeld(ctx, name, r, request)
+	if !errors.Is(err, request.Refusal) {
+		return false, err
 	}
-	in, err := c.openHeld(ctx, name, r)
-	if err != nil {
-		return err
-	}
-	if r.Held.Reason == string(OutcomeOtherIdentity) {
-		c.noteRefused(ctx, r.connectedRef(), in, model.RefusedOtherPerson)
-		return nil
-	}
-	if r.Held.Reason != string(OutcomeEnded) { // An operator may be ending the duplicate's grant, too.
-		duplicate, err := c.duplicateOf(ctx, r, &in)
-		if duplicate != nil {
-			c.noteRefused(ctx, duplicate.Ref, in, model.RefusedDuplicate)
-		}
-		if duplicate != nil || err != nil {
-			return err
-		}
-	}
-	return c.revoke(ctx, r, in)
-}
-
-func (c *Connect) revokeHeld(ctx context.Context, name string, r *record) error {
-	if owns, err := c.ownsHeld(name, r); !owns {
-		return err
-	}
-	in, err := c.openHeld(ctx, name, r)
-	if err != nil {
-		return err
-	}
-	return c.revoke(ctx, r, in)
-}
-
-// revoke hands over a grant that a link has brought and no account gets.
-func (c *Connect) revoke(ctx context.Context, r *record, in model.Import) error {
-	if r.Active && r.User == "" {
-		// The link was to reconnect an account, which may hold the same grant even if it belongs to a user by now.
-		a, err := c.accounts.Account(ctx, r.ref())
-		if err != nil && !errors.Is(err, model.ErrNotFound) {
-			return err
-		}
-		in.User = a.User
-	}
-	return c.accounts.Discard(ctx, in)
-}
-
-const (
-	// settleAtOnce is how many held grants the sweep settles at the same time, and settleTime bounds each.
-	settleAtOnce = 8
-	settleTime   = 10 * time.Second
-)
-
-// settleOverdue drops the grants that were not confirmed in time, and finishes what a node that failed has left of
-// a confirmation or a revocation.
-func (c *Connect) settleOverdue(ctx context.Context) {
-	all, err := c.holding()
-	if err != nil {
-		c.log.Warn("links that hold a grant could not be read; they are tried again", "err", err)
-	}
-	var work errgroup.Group
-	work.SetLimit(settleAtOnce)
-	for name, r := range all {
-		work.Go(func() error {
-			ctx, cancel := context.WithTimeout(ctx, settleTime)
-			defer cancel()
-			c.logUnsettled(r, c.settle(ctx, name, r))
-			return nil
-		})
-	}
-	_ = work.Wait() // each has logged its own error
-}
-
-func (c *Connect) settle(ctx context.Context, name string, r *record) (err error) {
-	h := r.Held
-	isOverdue := !time.Now().Before(h.Until) && c.clock.Wait(h.Until) == 0
-	switch {
-	case h.Step == stepChoosing && isOverdue:
-		err = c.dropAt(ctx, name, stepChoosing, reasonNotChosen)
-	case h.Step == stepStarted && isOverdue:
-		err = c.dropAt(ctx, name, stepStarted, reasonNotConfirmed)
-	case h.Step == stepTaken && time.Since(h.TakenAt) >= lease:
-		if _, err = c.storeHeld(ctx, name, r); errors.Is(err, ErrDuplicate) {
-			err = nil
-		}
-	case h.Step == stepFailed:
-		err = c.discard(ctx, name, r)
-	}
-	return err
-}
-
-// logUnsettled logs why the grant of a link stays in its record, where the next sweep finds it.
-func (c *Connect) logUnsettled(r *record, err error) {
-	if err != nil && !errors.Is(err, ErrNoLink) && !errors.Is(err, context.Canceled) {
-		c.log.Warn("the grant that a link holds could not be settled", "account", r.ref().String(), "err", err)
-	}
+	return !admitted.IsUnsettled, nil
 }

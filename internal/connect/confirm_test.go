@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -107,7 +108,7 @@ func TestHeldImportHasEveryField(t *testing.T) {
 		}
 		name := recordOf(r.link(NewLink{User: "ann", Labels: texts, ConfirmURL: confirmURL, AllowOtherIdentity: true}))
 		rec, _, err := r.load(name)
-		if err = errors.Join(err, r.hold(t.Context(), name, rec, in, newSecret(), nil, func(*record) {})); err != nil {
+		if err = errors.Join(err, r.hold(t.Context(), name, rec, intake.Grant{Import: in}, newSecret(), nil, func(*record) {})); err != nil {
 			t.Fatal(err)
 		}
 		rec, _, _ = r.load(name)

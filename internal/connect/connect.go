@@ -11,6 +11,8 @@ import (
 
 	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/connect/intake"
+	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/clock"
 )
@@ -57,12 +59,12 @@ func (e *MissingVariables) Error() string {
 
 // Config configures a Connect. Only MaxLinks is optional.
 type Config struct {
-	KV           KV
-	Sealer       Sealer
+	KV           records.KV
+	Sealer       records.Sealer
 	Integrations Integrations
 	Authority    Authority
 	Accounts     Accounts
-	Profiles     Profiles
+	Intake       *intake.Service
 	Provider     Provider
 	Installs     Installs
 	// PublicURL is the base of links and of the callback, without a slash at its end.
@@ -80,12 +82,13 @@ type Config struct {
 // Connect makes links and handles the flows that start from them. All its state is in the
 // store, so that any node can continue a flow. Methods may be called concurrently.
 type Connect struct {
-	kv           KV
-	sealer       Sealer
+	kv           records.KV
+	links        records.Table[record]
+	sealer       records.Sealer
 	integrations Integrations
 	authority    Authority
 	accounts     Accounts
-	profiles     Profiles
+	intake       *intake.Service
 	provider     Provider
 	installs     Installs
 	public       string
@@ -94,8 +97,7 @@ type Connect struct {
 	maxLinks     int
 	checkImport  func(*model.Import) error   // may be nil
 	require      func(feature.Feature) error // may be nil
-	clock        *clock.Watch
-	entering     turns // of the forms and confirmations of each link
+	entering     turns                       // of the forms and confirmations of each link
 
 	mu          sync.Mutex
 	counted     int            // places that links took at the last count, and those of links made here since
@@ -109,7 +111,8 @@ func New(c Config) *Connect {
 	return &Connect{
 		kv: c.KV, sealer: c.Sealer, integrations: c.Integrations, authority: c.Authority, accounts: c.Accounts, provider: c.Provider,
 		public: strings.TrimSuffix(c.PublicURL, "/"), insecure: insecure(c.PublicURL), log: c.Logger, maxLinks: cmp.Or(c.MaxLinks, MaxLinks), checkImport: c.CheckImport,
-		profiles: c.Profiles, installs: c.Installs, require: c.Require, countedEach: make(map[string]int), approvals: make(map[string]int), clock: clock.New(),
+		intake: c.Intake, installs: c.Installs, require: c.Require, countedEach: make(map[string]int), approvals: make(map[string]int),
+		links: records.Table[record]{KV: c.KV, Prefix: prefix, NotFound: ErrNoLink, Clock: clock.New()},
 	}
 }
 

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/connect/intake"
+	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/access"
 )
@@ -89,12 +91,12 @@ func (c *Connect) Create(ctx context.Context, n NewLink) (Created, error) {
 		return Created{}, err
 	}
 	var secret string
-	err = retryWrite(ctx, func() error {
+	err = records.Retry(ctx, func() error {
 		secret = newSecret() // a new one each time, because the outcome of the last write may be unknown
 		if err := c.sealParams(ctx, recordOf(secret), r, n.AuthorizationParams); err != nil {
 			return err
 		}
-		return c.store(ctx, recordOf(secret), 0, r)
+		return c.links.Store(ctx, recordOf(secret), 0, r)
 	})
 	if err != nil {
 		return Created{}, err
@@ -185,9 +187,9 @@ func (c *Connect) newRecord(ctx context.Context, n NewLink, in linkIntegration, 
 		CreatedAt: now, ExpiresAt: now.Add(n.TTL), KeepUntil: now.Add(n.TTL + keepAfter),
 		Origin: n.Origin, MoveFrom: moveFrom, Reconnects: old.State != "", HadScopes: hadScopes, Options: n.Options,
 	}
-	r.OfSession = n.OfSession && r.OnDuplicate == RefuseDuplicate
+	r.OfSession = n.OfSession && r.OnDuplicate == intake.RefuseDuplicate
 	for _, ref := range n.Visible {
-		if r.OnDuplicate != AddDuplicate && ref.Tenant == r.Tenant {
+		if r.OnDuplicate != intake.AddDuplicate && ref.Tenant == r.Tenant {
 			r.Visible = append(r.Visible, ref.ID)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -148,13 +149,13 @@ func (c *Connect) storeDevice(ctx context.Context, r *record, told model.DeviceA
 	r.ExpiresAt = now.Add(told.ExpiresIn)
 	r.KeepUntil = r.ExpiresAt.Add(keepDevice)
 	r.Device = &device{Number: uint64(now.UnixNano()), Interval: told.Interval}
-	err := retryWrite(ctx, func() (err error) {
+	err := records.Retry(ctx, func() (err error) {
 		r.Device.Code, err = c.sealer.Seal(ctx, r.Device.label(r.Tenant, name), told.DeviceCode)
 		return err
 	})
 	if err == nil {
-		err = retryWrite(ctx, func() error {
-			err := c.store(ctx, name, 0, r)
+		err = records.Retry(ctx, func() error {
+			err := c.links.Store(ctx, name, 0, r)
 			if _, _, missing := c.load(name); errors.Is(err, model.ErrConflict) && missing == nil {
 				return nil // an earlier write succeeded after all: no other record has this id
 			}

@@ -203,7 +203,7 @@ func TestDeviceAuthorizationEndsOnceWithThePersonsDecision(t *testing.T) {
 					t.Errorf("asked %d times more after the end", more)
 				}
 				r.wantEvents(tc.event)
-				if n, err := r.sweep(t.Context(), time.Now()); n != 1 || err != nil {
+				if n, err := r.links.RemoveExpired(t.Context(), time.Now()); n != 1 || err != nil {
 					t.Errorf("swept %d, %v", n, err)
 				}
 				if _, err := r.LookDevice(d.ID); !errors.Is(err, ErrNoLink) {

@@ -13,25 +13,24 @@
 // page, and they are stored after the provider's API has accepted them.
 //
 // A link can demand that the application confirms who has followed it. Its record then holds the grant,
-// sealed, and the account is not touched until the confirmation. A grant that is not confirmed is revoked.
+// sealed, until the confirmation. A grant that is not confirmed is revoked.
 //
 // People who cannot follow a link authorise on another device (RFC 8628). One node asks the
 // provider whether they have decided.
 //
 // Other packages have the rest: httpapi has HTTP, cookies and pages; oauth speaks the
-// protocol, behind [Provider]; actors store the accounts, behind [Accounts].
+// protocol, behind [Provider]; intake decides what happens to a grant; actors store the accounts.
 //
 // Where to look: create.go makes a link, start.go shows it and sends the person to the
-// provider, callback.go judges the answer, complete.go exchanges the code and stores the
-// account. record.go has the stored form of a link, room.go limits how many there are,
+// provider, callback.go judges the answer, complete.go exchanges the code, and admit.go
+// hands the grant to package intake. record.go has the stored form of a link, room.go limits how many there are,
 // sweep.go removes old ones. enter.go takes values that people enter, address.go reads the hosts among
 // them, and login.go has the provider judge them. install.go is for apps that customers install.
 // rounds.go sends a person back for the consent page if a refresh token was withheld.
 // ended.go ends a link with its key or by a revocation, and list.go lists and cancels links.
 // held.go keeps a grant until confirm.go stores or drops it.
-// claiminstall.go claims an install that has started at the provider, and reinstall.go gives one to an existing account.
+// claiminstall.go claims an install that has started at the provider.
 // choice.go lets the person choose an organisation. holder.go names and preselects the account that is reconnected.
-// duplicate.go finds accounts that are connected already, under a claim from claim.go.
 // options.go has the settings for all that, and status.go says what has become of a link.
 // approval.go lets a person who cannot consent ask their administrator.
 // device.go and poll.go are for authorizations on other devices.

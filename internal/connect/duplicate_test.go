@@ -10,12 +10,13 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 )
 
 var (
 	first  = model.Ref{Tenant: "acme", ID: "first"}
-	refuse = Options{OnDuplicate: RefuseDuplicate}
+	refuse = Options{OnDuplicate: intake.RefuseDuplicate}
 )
 
 // profileOf returns the profile of a holder, whose organisations are named after their ids.
@@ -143,18 +144,18 @@ func TestWhatIsADuplicate(t *testing.T) {
 
 func TestWhatALinkDoesWithADuplicate(t *testing.T) {
 	for name, c := range map[string]struct {
-		on       OnDuplicate
+		on       intake.OnDuplicate
 		tokenCap int
 		stored   []string // the accounts that get the new tokens
 		status   string
 		query    string
 	}{
-		"add":                      {AddDuplicate, 0, []string{"crm"}, "success crm", "account=acme%2Fcrm&status=success"},
-		"add, with one token":      {AddDuplicate, 1, []string{"crm"}, "success crm", "account=acme%2Fcrm&status=success"},
-		"reconnect":                {ReconnectDuplicate, 0, []string{"first"}, "success first", "account=acme%2Ffirst&status=success"},
-		"refuse":                   {RefuseDuplicate, 0, nil, "error already_connected first", "account=acme%2Ffirst&reason=already_connected&status=error"},
-		"refuse, with one token":   {RefuseDuplicate, 1, []string{"first"}, "error already_connected first", "account=acme%2Ffirst&reason=already_connected&status=error"},
-		"refuse, with many tokens": {RefuseDuplicate, 50, nil, "error already_connected first", "account=acme%2Ffirst&reason=already_connected&status=error"},
+		"add":                      {intake.AddDuplicate, 0, []string{"crm"}, "success crm", "account=acme%2Fcrm&status=success"},
+		"add, with one token":      {intake.AddDuplicate, 1, []string{"crm"}, "success crm", "account=acme%2Fcrm&status=success"},
+		"reconnect":                {intake.ReconnectDuplicate, 0, []string{"first"}, "success first", "account=acme%2Ffirst&status=success"},
+		"refuse":                   {intake.RefuseDuplicate, 0, nil, "error already_connected first", "account=acme%2Ffirst&reason=already_connected&status=error"},
+		"refuse, with one token":   {intake.RefuseDuplicate, 1, []string{"first"}, "error already_connected first", "account=acme%2Ffirst&reason=already_connected&status=error"},
+		"refuse, with many tokens": {intake.RefuseDuplicate, 50, nil, "error already_connected first", "account=acme%2Ffirst&reason=already_connected&status=error"},
 	} {
 		for _, confirm := range []string{"", confirmURL} {
 			t.Run(name+" "+confirm, func(t *testing.T) {
@@ -170,7 +171,7 @@ func TestWhatALinkDoesWithADuplicate(t *testing.T) {
 						if confirm != "" {
 							done, err := r.confirm(r.codeIn(v.Result), "acme", "")
 							to = done.ReturnURL
-							if refusal, ok := errors.AsType[*DuplicateError](err); ok {
+							if refusal, ok := errors.AsType[*intake.DuplicateError](err); ok {
 								to = back("https://app.example.com/", refusal.Account, "error", "already_connected")
 							}
 						}
@@ -199,7 +200,7 @@ func TestEarlierTokensDoNotReplaceThoseThatHaveEndedThem(t *testing.T) {
 			r.changeEntry(func(p *catalog.Provider) { p.TokenCap = 1 })
 			r.signIn(NewLink{Ref: first}, profileOf("ada"))
 			r.changeAccount(first, func(a *model.Account) { a.Credential.ExpiresAt = time.Now().Add(expiresIn) })
-			if v := r.signIn(NewLink{Options: Options{OnDuplicate: ReconnectDuplicate}}, profileOf("ada")); v.Account != first {
+			if v := r.signIn(NewLink{Options: Options{OnDuplicate: intake.ReconnectDuplicate}}, profileOf("ada")); v.Account != first {
 				t.Errorf("the link ends with %+v", v.Result)
 			}
 			r.wantGrants(imports, 0, 0)
@@ -240,7 +241,7 @@ func TestOnlyALinkThatWouldCreateAnAccountFindsDuplicates(t *testing.T) {
 func TestAReconnectedDuplicateAsksForTheScopesThatItHasLost(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		r.signIn(NewLink{Ref: first, Scopes: []string{"api", "profile"}}, profileOf("ada"))
-		v := r.signIn(NewLink{Options: Options{OnDuplicate: ReconnectDuplicate}}, profileOf("ada"))
+		v := r.signIn(NewLink{Options: Options{OnDuplicate: intake.ReconnectDuplicate}}, profileOf("ada"))
 		if len(v.Missing) != 1 || v.Missing[0].Name != "profile" {
 			t.Fatalf("%+v", v.Result)
 		}
@@ -299,30 +300,38 @@ func TestOfRacingLinksOneCreatesTheAccount(t *testing.T) {
 			node := r.nodeOf(r.sealer)
 			all.Go(func() {
 				by := Confirmation{Code: model.NewSecret(code), Tenant: "acme", Sees: func(*model.AccountView) bool { return true }}
-				if _, err := node.Confirm(t.Context(), by); err != nil && !errors.Is(err, ErrDuplicate) {
+				if _, err := node.Confirm(t.Context(), by); err != nil && !errors.Is(err, intake.ErrDuplicate) {
 					t.Error(err)
 				}
 			})
 		}
 		all.Wait()
 		r.wantGrants(1, 0, 0)
-		if _, err := r.sweep(t.Context(), time.Now()); err != nil || r.count() != len(codes) {
+		if _, err := r.links.RemoveExpired(t.Context(), time.Now()); err != nil || r.count() != len(codes) {
 			t.Errorf("%d records are left of %d links: %v", r.count(), len(codes), err)
 		}
 	})
 }
 
-func TestTheClaimOfAFailedNodeExpires(t *testing.T) {
+func TestTheLockOfAFailedNodeExpires(t *testing.T) {
+	const lockTTL = time.Minute
 	bubble(t, func(t *testing.T, r *rig) {
-		if _, err := r.claim(t.Context(), *profileOf("ada"), first.Tenant, "", "demo"); err != nil {
+		r.kv.after = func(value string) error { // The node fails with the lock.
+			if r.kv.after = nil; strings.Contains(value, `"owner"`) {
+				return errAny
+			}
+			return nil
+		}
+		grant := intake.Grant{Import: model.Import{Ref: first, Integration: "demo", Profile: profileOf("ada")}}
+		if _, err := r.intake.Admit(t.Context(), grant, intake.Request{OnDuplicate: intake.RefuseDuplicate}); !errors.Is(err, errAny) {
 			t.Fatal(err)
 		}
 		began := time.Now()
 		if v := r.signIn(NewLink{Ref: first, Options: refuse}, profileOf("bob")); v.Outcome != OutcomeDone || time.Since(began) > 0 {
 			t.Errorf("another holder gets %s after %v", v.Outcome, time.Since(began))
 		}
-		time.Sleep(claimTTL / 2)
-		if v := r.signIn(NewLink{Options: refuse}, profileOf("ada")); v.Outcome != OutcomeDone || time.Since(began) < claimTTL {
+		time.Sleep(lockTTL / 2)
+		if v := r.signIn(NewLink{Options: refuse}, profileOf("ada")); v.Outcome != OutcomeDone || time.Since(began) < lockTTL {
 			t.Errorf("the same holder gets %s after %v", v.Outcome, time.Since(began))
 		}
 	})
@@ -337,7 +346,7 @@ func TestADeviceAuthorizationFindsADuplicate(t *testing.T) {
 			t.Fatal(err)
 		}
 		p := poller{Connect: r.Connect, running: t.Context()}
-		p.decided(devicePrefix+d.ID, rec, pollResult{step: stepDone}, model.Grant{AccessToken: model.NewSecret("t"), Profile: profileOf("ada")})
+		p.decided(devicePrefix+d.ID, rec, pollResult{step: stepDone}, intake.NewGrant(model.Grant{AccessToken: model.NewSecret("t"), Profile: profileOf("ada")}, rec.into(nil), time.Now()))
 		r.wantDevice(d.ID, DeviceFailed, "already_connected")
 		if d, _ = r.LookDevice(d.ID); d.Account != first {
 			t.Errorf("the authorization names %s", d.Account)
@@ -360,7 +369,7 @@ func TestEnteredValuesMayBeADuplicate(t *testing.T) {
 		link := r.link(NewLink{Options: refuse})
 		enter(link, "acme")
 		r.wantStatus(link, "error already_connected first")
-		if got := enter(r.link(NewLink{Options: Options{OnDuplicate: ReconnectDuplicate}}), "acme"); got.Account != first {
+		if got := enter(r.link(NewLink{Options: Options{OnDuplicate: intake.ReconnectDuplicate}}), "acme"); got.Account != first {
 			t.Errorf("%+v", got)
 		}
 		api.company = "Other Inc."

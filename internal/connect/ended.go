@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/jobs"
 )
@@ -60,52 +61,18 @@ func (c *Connect) checkNotEnded(r *record) error {
 	return nil
 }
 
-// checkStillOpen is [Connect.checkNotEnded] for the record as it is now.
+// checkStillOpen is [Connect.checkNotEnded] for the record as it is now, as [intake.Request] needs it.
 func (c *Connect) checkStillOpen(name string) error {
 	r, _, err := c.load(name)
 	if errors.Is(err, ErrNoLink) { // Its user or tenant was deleted.
-		return endedError(reasonCancelled)
-	} else if err != nil {
-		return err
+		err = endedError(reasonCancelled)
+	} else if err == nil {
+		err = c.checkNotEnded(r)
 	}
-	return c.checkNotEnded(r)
-}
-
-// storeAccount stores the account, unless its link has ended. It tries again while the shard has no leader that
-// can commit: the code is used, so there is no other way to get the grant. Importing the same credentials twice
-// is harmless.
-func (c *Connect) storeAccount(ctx context.Context, name string, in model.Import) (a model.AccountView, err error) {
-	mayBeStored := false
-	err = persist(ctx, func() (err error) {
-		if err := c.checkStillOpen(name); err != nil {
-			return err
-		}
-		a, _, err = c.accounts.Import(ctx, in)
-		mayBeStored = mayBeStored || err == nil || errors.Is(err, model.ErrUnknownOutcome)
-		return err
-	})
-	if !mayBeStored || !errors.Is(c.checkStillOpen(name), endedError(reasonRevoked)) {
-		return a, err
+	if errors.Is(err, ErrEnded) {
+		return &intake.Ended{Err: err, ByRevocation: errors.Is(err, endedError(reasonRevoked))}
 	}
-	// A revocation began during the import, and would spare the grant as one that was given afterwards.
-	err = persist(ctx, func() error {
-		_, err := c.accounts.Disconnect(ctx, in.Ref, model.RevokeAuto)
-		return err
-	})
-	if err != nil && !errors.Is(err, model.ErrNotFound) {
-		c.log.Error("a link has connected an account while it was revoked; disconnect the account", "account", in.Ref.String(), "err", err)
-		return model.AccountView{}, err
-	}
-	return model.AccountView{}, endedError(reasonRevoked)
-}
-
-// persist calls fn until it succeeds or fails for a lasting reason, or ctx ends.
-func persist(ctx context.Context, fn func() error) error {
-	for {
-		if err := retryWrite(ctx, fn); !model.IsTemporary(err) || ctx.Err() != nil {
-			return err
-		}
-	}
+	return err
 }
 
 // cancel ends a link, unless it can connect nothing any more.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -181,7 +182,7 @@ func (c *Connect) Enter(ctx context.Context, link string, f Form) (Result, error
 		return Result{}, &Refusal{Code: model.CodeValuesLimited, Missing: in.inWords(missing)}
 	}
 	c.nameAsProvider(ctx, &what)
-	end := c.acceptOrHold(ctx, name, r, what, confirmationOf(f.Attempt), nil)
+	end := c.admit(ctx, name, r, intake.Grant{Import: what, SentAt: time.Now(), ReceivedAt: time.Now()}, confirmationOf(f.Attempt), nil)
 	if end.outcome != OutcomeDone {
 		return c.notAccepted(ctx, name, r, in, end), nil
 	}

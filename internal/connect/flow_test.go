@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/oauth"
 )
@@ -352,7 +353,7 @@ func numbers(n int) string {
 
 func TestAbandonedLinksAreSwept(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
-		const n = 3 * sweepBatch
+		const n = 3 * records.Batch
 		for i := range n {
 			link := r.link(NewLink{TTL: minutes(5)})
 			if i%100 == 0 {
@@ -387,7 +388,7 @@ func TestAbandonedLinksAreSwept(t *testing.T) {
 		}
 		cancel()
 		<-swept
-		if slices.Max(r.kv.deletes) > sweepBatch || len(r.kv.deletes) < n/sweepBatch {
+		if slices.Max(r.kv.deletes) > records.Batch || len(r.kv.deletes) < n/records.Batch {
 			t.Errorf("writes of %v", r.kv.deletes)
 		}
 	})

@@ -2,14 +2,14 @@ package connect
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"net/url"
-	"strings"
 	"time"
 
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -40,8 +40,11 @@ type held struct {
 	Flow    []byte `json:"flow,omitempty"`
 	// Copy is set if the grant is that of the link's install.
 	Copy *installCopy `json:"copy,omitempty"`
-	// Loan is set if an existing account has the grant until the confirmation.
-	Loan *loan `json:"loan,omitempty"`
+	// The provider has issued the grant between SentAt and ReceivedAt. Releases before 1.3.0 store neither.
+	SentAt     time.Time `json:"sent_at,omitzero"`
+	ReceivedAt time.Time `json:"received_at,omitzero"`
+	// Loan is set if a repair has given the tokens to an existing account.
+	Loan *intake.Loan `json:"loan,omitempty"`
 	// Missing are the scopes that the stored account lacks.
 	Missing []string `json:"missing,omitempty"`
 }
@@ -95,38 +98,9 @@ func (r *record) toConfirmation(name, secret string) string {
 	return u.String()
 }
 
-// acceptOrHold stores the account that a person agreed to. If a choice or a confirmation must come first, it holds the
-// grant instead, and uses the link up. state is that of the flow, if there is one.
-func (c *Connect) acceptOrHold(ctx context.Context, name string, r *record, in model.Import, secret string, state []byte) ending {
-	if r.ConfirmURL == "" && !r.asksForChoice(&in) {
-		return c.accept(ctx, name, r, in)
-	}
-	err := c.hold(ctx, name, r, in, secret, state, func(*record) {})
-	if errors.Is(err, ErrNoLink) { // its user or tenant is being deleted
-		err = errors.Join(err, c.accounts.Discard(ctx, in))
-	}
-	if errors.Is(err, ErrEnded) {
-		c.revokeRefused(ctx, r, in)
-	}
-	return c.endingOfHold(in.Ref, err)
-}
-
-// endingOfHold returns how a flow ends after [Connect.hold] has returned err.
-func (c *Connect) endingOfHold(ref model.Ref, err error) ending {
-	switch {
-	case err == nil:
-		return ending{outcome: OutcomeDone}
-	case errors.Is(err, ErrEnded):
-		return ending{outcome: OutcomeEnded}
-	case errors.Is(err, ErrUsed):
-		return ending{outcome: OutcomeUsed}
-	}
-	c.log.Error("grant could not be held after a person's consent", "account", ref.String(), "err", err)
-	return ending{outcome: OutcomeNotStored}
-}
-
 // hold stores a grant in its link. The same write stores what also changes in the record.
-func (c *Connect) hold(ctx context.Context, name string, r *record, in model.Import, secret string, state []byte, also func(*record)) error {
+func (c *Connect) hold(ctx context.Context, name string, r *record, grant intake.Grant, secret string, state []byte, also func(*record)) error {
+	in := grant.Import
 	s := model.Pack(in.Credential)
 	plain, err := json.Marshal(heldImport{
 		DisplayName: in.DisplayName, Kind: s.Kind, Username: s.Username, Access: []byte(s.Access.Reveal()), Renewal: []byte(s.Renewal.Reveal()),
@@ -148,7 +122,7 @@ func (c *Connect) hold(ctx context.Context, name string, r *record, in model.Imp
 		}
 		sealed, err := c.sealer.Seal(ctx, r.heldLabel(name), model.NewSecret(string(plain)))
 		now.UsedAt = time.Now().UTC()
-		now.Held = &held{Code: hashOf("code", secret), Grant: sealed, GrantID: in.GrantID}
+		now.Held = &held{Code: hashOf("code", secret), Grant: sealed, GrantID: in.GrantID, SentAt: grant.SentAt, ReceivedAt: grant.ReceivedAt, Loan: grant.Loan}
 		now.holdUntil(now.UsedAt.Add(ConfirmTTL))
 		if r.asksForChoice(&in) {
 			now.Held.Step, now.Held.Choices, now.Held.Flow = stepChoosing, len(in.Profile.Organisations), state
@@ -192,15 +166,48 @@ func (c *Connect) openHeld(ctx context.Context, name string, r *record) (model.I
 	return in, nil
 }
 
+// heldGrant returns the grant that a link holds.
+func (c *Connect) heldGrant(ctx context.Context, name string, r *record) (intake.Grant, error) {
+	in, err := c.openHeld(ctx, name, r)
+	if err != nil {
+		return intake.Grant{}, err
+	}
+	h := r.Held
+	g := intake.Grant{Import: r.redirected(in), WaitsIn: name, ReceivedAt: cmp.Or(h.ReceivedAt, r.UsedAt), Loan: h.Loan}
+	if copied := h.Copy; copied != nil && copied.Account != "" {
+		g.Loan = &intake.Loan{Tenant: r.Tenant, Account: copied.Account}
+	} else if copied != nil {
+		var isTaken bool
+		isTaken, err = c.installs.IsTakenBy(r.Install, name)
+		g.ReceivedAt, g.IsCopy = copied.ReceivedAt, !isTaken
+	}
+	g.SentAt = cmp.Or(h.SentAt, g.ReceivedAt)
+	return g, err
+}
+
 // holding returns the links that hold a grant, by the names of their records.
 func (c *Connect) holding() (map[string]*record, error) {
 	all := make(map[string]*record)
-	err := c.kv.Scan(prefix, func(key string, value []byte, _ uint64) error {
-		var r record
-		if bytes.Contains(value, []byte(`"grant":`)) && json.Unmarshal(value, &r) == nil && r.holdsGrant() { // most links need no decoding
-			all[strings.TrimPrefix(key, prefix)] = &r
+	return all, c.eachHolding(func([]byte) bool { return true }, func(name string, r *record) { all[name] = r })
+}
+
+func (c *Connect) eachHolding(mayMatch func(record []byte) bool, fn func(name string, r *record)) error {
+	isWanted := func(_ string, value []byte) bool { return bytes.Contains(value, []byte(`"grant":`)) && mayMatch(value) }
+	return c.links.Each(isWanted, func(name string, r *record) error {
+		if r.holdsGrant() {
+			fn(name, r)
 		}
 		return nil
+	})
+}
+
+// WaitingGrants implements intake.Place.
+func (c *Connect) WaitingGrants(mayMatch func(record []byte) bool) (all []intake.Waiting, err error) {
+	err = c.eachHolding(mayMatch, func(name string, r *record) {
+		isInAccount := r.Held.Loan != nil || r.Held.Copy != nil && r.Held.Copy.Account != ""
+		if r.Held.Step != stepFailed && !isInAccount {
+			all = append(all, intake.Waiting{ID: name, Integration: r.Integration, GrantID: r.Held.GrantID, Target: r.ref(), User: r.User})
+		}
 	})
 	return all, err
 }

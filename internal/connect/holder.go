@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/profile"
 )
@@ -87,13 +88,9 @@ func (c *Connect) ownAccount(ctx context.Context, r *record, ref model.Ref) (*mo
 	return &a.Account, nil
 }
 
-// openProfile takes a profile whose key is destroyed for an empty one, so that a link can still replace it.
 func (c *Connect) openProfile(ctx context.Context, a *model.Account) (model.Profile, error) {
-	p, err := c.profiles.Open(ctx, a)
-	if errors.Is(err, model.ErrSealed) {
-		return model.Profile{}, nil
-	}
-	return p, err
+	external, err := c.intake.ExternalOf(ctx, a)
+	return external.Profile, err
 }
 
 // shownProfile returns the profile that pages and hints may use. They do without one that cannot be read now.
@@ -112,7 +109,7 @@ func (c *Connect) shownProfile(ctx context.Context, r *record, ref model.Ref) mo
 
 // who names the account that a result is about.
 func (c *Connect) who(ctx context.Context, r *record, end ending) Who {
-	namesAccount := end.outcome == OutcomeDone || end.outcome == OutcomeDuplicate || end.outcome == OutcomeOtherIdentity && r.Reconnects
+	namesAccount := end.outcome == OutcomeDone || end.duplicate != "" || end.outcome == OutcomeOtherIdentity && r.Reconnects
 	if !namesAccount || r.ReturnURL != "" || r.ConfirmURL != "" && end.outcome == OutcomeDone { // The person gets no page.
 		return Who{}
 	}
@@ -146,7 +143,7 @@ func (c *Connect) known(ctx context.Context, r *record) (p model.Profile, err er
 	if !r.Reconnects && r.UsedAt.IsZero() {
 		return p, nil
 	}
-	err = retryWrite(ctx, func() error {
+	err = records.Retry(ctx, func() error {
 		p, err = c.profileOrFactsOf(ctx, r, r.connectedRef())
 		return err
 	})

@@ -59,6 +59,8 @@ func linkNeeds(_ string, value []byte) (needs []feature.Feature) {
 	}
 	if r.Install != "" {
 		needs = append(needs, feature.Installs)
+	} else if r.Held != nil && r.Held.Loan != nil {
+		needs = append(needs, feature.LentGrants)
 	}
 	if slices.ContainsFunc(r.Flows, func(f flow) bool { return f.Round != roundOnly }) {
 		needs = append(needs, feature.ConsentRounds)

@@ -6,22 +6,13 @@ import (
 	"fmt"
 
 	"github.com/grantd/grantd/cluster/feature"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
-)
-
-// OnDuplicate says what a link does if the account that it would create is connected already.
-type OnDuplicate string
-
-// The values of [OnDuplicate]. The empty one adds the account.
-const (
-	AddDuplicate       OnDuplicate = ""
-	ReconnectDuplicate OnDuplicate = "reconnect"
-	RefuseDuplicate    OnDuplicate = "refuse"
 )
 
 // Options are the settings of a link about holders, organisations and approvals. The names in JSON are stored.
 type Options struct {
-	OnDuplicate OnDuplicate `json:"on_duplicate,omitempty"`
+	OnDuplicate intake.OnDuplicate `json:"on_duplicate,omitempty"`
 	// ChooseAccount opens the provider's account chooser.
 	ChooseAccount bool `json:"choose_account,omitempty"`
 	// ChooseOrganisation lets the person choose one organisation if the grant opens several.

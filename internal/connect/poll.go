@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/retry"
 )
@@ -140,17 +141,18 @@ func (p *poller) ask(ctx context.Context, name string, failures int) (wait time.
 		return scanEvery, failures, err == nil || errors.Is(err, ErrNoLink)
 	}
 	if errors.Is(p.checkNotEnded(r), ErrEnded) {
-		p.decided(name, r, pollResult{step: stepFailed, reason: string(OutcomeEnded)}, model.Grant{})
+		p.decided(name, r, pollResult{step: stepFailed, reason: string(OutcomeEnded)}, intake.Grant{})
 		return 0, 0, true
 	}
 	last := !time.Now().Before(r.ExpiresAt)
+	sentAt := time.Now()
 	grant, err := p.poll(ctx, name, r)
 	h := judgePoll(err, r.Device.Interval, failures)
 	if h.step == stepStarted && last {
 		h.step, h.reason = stepExpired, model.DeviceExpired
 	}
 	if h.step != stepStarted {
-		p.decided(name, r, h, grant)
+		p.decided(name, r, h, intake.NewGrant(grant, r.into(r.Variables), sentAt))
 		return 0, 0, true
 	}
 	if h.failures > 0 {
@@ -248,7 +250,7 @@ func judgePoll(err error, interval time.Duration, failures int) pollResult {
 
 // decided ends a device authorization. It stores the account if the person agreed, and else
 // the reason.
-func (p *poller) decided(name string, r *record, h pollResult, grant model.Grant) {
+func (p *poller) decided(name string, r *record, h pollResult, grant intake.Grant) {
 	// The device code is used up, so this work is finished even if another node leads by
 	// now.
 	ctx, cancel := withGrace(p.running, finishTime)
@@ -256,7 +258,7 @@ func (p *poller) decided(name string, r *record, h pollResult, grant model.Grant
 	var end ending
 	switch h.step {
 	case stepDone:
-		if end = p.accept(ctx, name, r, imported(r, r.Variables, grant, time.Now())); end.outcome != OutcomeDone {
+		if end = p.admit(ctx, name, r, grant, "", nil); end.outcome != OutcomeDone {
 			h.step, h.reason = stepFailed, string(end.outcome)
 		}
 	case stepFailed, stepExpired:

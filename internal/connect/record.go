@@ -2,14 +2,11 @@ package connect
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/access"
-	"github.com/grantd/grantd/internal/time/retry"
 )
 
 // prefix begins the keys of links in the store. Each link is one record that contains its
@@ -188,57 +185,13 @@ func (r *record) find(secret string) *flow {
 }
 
 // load reads a record. It returns ErrNoLink if there is none.
-func (c *Connect) load(name string) (*record, uint64, error) {
-	value, rev, err := c.kv.Get(prefix + name)
-	if errors.Is(err, model.ErrNotFound) {
-		return nil, 0, ErrNoLink
-	}
-	if err != nil {
-		return nil, 0, err
-	}
-	var r record
-	if err := json.Unmarshal(value, &r); err != nil {
-		return nil, 0, fmt.Errorf("record of a link: %w", err)
-	}
-	return &r, rev, nil
-}
+func (c *Connect) load(name string) (*record, uint64, error) { return c.links.Load(name) }
 
-// store writes a record with events.
-func (c *Connect) store(ctx context.Context, name string, rev uint64, r *record, events ...model.Event) error {
-	value, err := json.Marshal(r)
-	if err != nil {
-		return err
-	}
-	if len(events) > 0 {
-		_, err = c.kv.PutAndTell(ctx, prefix+name, rev, value, events)
-	} else {
-		_, err = c.kv.Put(ctx, prefix+name, rev, value)
-	}
-	return err
-}
-
-// change reads a record, has fn change it, and writes it with the events that fn returns.
-// It starts again if another write came in between, or if the outcome of its write is not
-// known: fn must recognise its own change. fn returns false to change nothing. change
-// returns the record as it is in the end.
-func (c *Connect) change(ctx context.Context, name string, fn func(*record) (write bool, events []model.Event, err error)) (r *record, err error) {
-	var told []model.Event
-	err = retryWrite(ctx, func() error {
-		var rev uint64
-		if r, rev, err = c.load(name); err != nil {
-			return err
-		}
-		write, events, err := fn(r)
-		if err != nil || !write {
-			return err
-		}
-		if err = c.store(ctx, name, rev, r, events...); !errors.Is(err, model.ErrConflict) {
-			told = events // they were written, or may have been; fn finds out
-		}
-		return err
-	})
+// change is [records.Table.Change] that also adds the events to the history of the link's account.
+func (c *Connect) change(ctx context.Context, name string, fn func(*record) (write bool, events []model.Event, err error)) (*record, error) {
+	r, written, err := c.links.Change(ctx, name, fn)
 	if err == nil {
-		c.addHistory(ctx, told)
+		c.addHistory(ctx, written)
 	}
 	return r, err
 }
@@ -267,20 +220,6 @@ func (c *Connect) addHistory(ctx context.Context, events []model.Event) {
 			c.log.Warn("the end of a link could not be added to the account's history", "account", e.Ref.String(), "what", string(end.What), "reason", e.Reason, "err", err)
 		}
 	}
-}
-
-const (
-	// maxTries is how often a write is tried. firstWait is the wait after the first try,
-	// which doubles each time, to about ten seconds in all. A group can elect a new leader
-	// in that time.
-	maxTries  = 11
-	firstWait = 10 * time.Millisecond
-)
-
-// retryWrite calls fn until it succeeds or fails for a lasting reason. When ctx ends, or after
-// maxTries, it returns the last error.
-func retryWrite(ctx context.Context, fn func() error) error {
-	return retry.Do(ctx, maxTries, firstWait, model.IsTemporary, fn)
 }
 
 // event returns an event of the link's account.

@@ -1,6 +1,7 @@
 package connect
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -20,6 +21,8 @@ import (
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/envelope"
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/connect/intake"
+	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/oauth"
@@ -127,7 +130,7 @@ func (a *accounts) Accounts(_ context.Context, q model.Query) (page model.Page, 
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	for _, ref := range slices.SortedFunc(maps.Keys(a.all), func(x, y model.Ref) int { return strings.Compare(x.ID, y.ID) }) {
-		if found := a.all[ref]; ref.Tenant == q.Tenant && ref.ID > q.After.ID && q.Match.Accepts(&found.Account) {
+		if found := a.all[ref]; cmp.Or(q.Tenant, ref.Tenant) == ref.Tenant && ref.ID > q.After.ID && q.Match.Accepts(&found.Account) {
 			return model.Page{Accounts: []model.AccountView{found}, Next: ref}, nil
 		}
 	}
@@ -158,7 +161,7 @@ func (a *accounts) Import(ctx context.Context, in model.Import) (model.AccountVi
 		return model.AccountView{}, false, err
 	}
 	old, had := a.all[in.Ref]
-	if had && len(old.Grant.Subject) > 0 && len(in.Subject) > 0 && !slices.Equal(old.Grant.Subject, in.Subject) && !in.AllowOtherIdentity {
+	if isOtherPerson(&old, &in) {
 		return model.AccountView{}, false, model.ErrOtherIdentity
 	}
 	next := model.Account{
@@ -177,6 +180,26 @@ func (a *accounts) Import(ctx context.Context, in model.Import) (model.AccountVi
 	a.got = append(a.got, in)
 	return model.AccountView{Account: next}, !had, nil
 }
+
+func isOtherPerson(old *model.AccountView, in *model.Import) bool {
+	return len(old.Grant.Subject) > 0 && len(in.Subject) > 0 && !slices.Equal(old.Grant.Subject, in.Subject) && !in.AllowOtherIdentity
+}
+
+// ImportNewer implements Accounts, for trials.
+func (a *accounts) ImportNewer(ctx context.Context, in model.Import, _ bool) (model.Imported, error) {
+	if old, _ := a.Account(ctx, in.Ref); isOtherPerson(&old, &in) {
+		return model.Imported{}, model.ErrOtherIdentity
+	}
+	return model.Imported{}, nil
+}
+
+// Edit implements Accounts.
+func (a *accounts) Edit(ctx context.Context, ref model.Ref, _ model.Edit) (model.AccountView, error) {
+	return a.Account(ctx, ref)
+}
+
+// NoteReplaced implements Accounts.
+func (*accounts) NoteReplaced(context.Context, model.Ref, uint64) error { return nil }
 
 // Discard implements Accounts.
 func (a *accounts) Discard(_ context.Context, in model.Import) error {
@@ -377,15 +400,21 @@ func (r *rig) node() *Connect {
 	return r.nodeOf(envelope.New(kek, keysets.Store{KV: &r.kv.KV}))
 }
 
-func (r *rig) nodeOf(s Sealer) *Connect {
+func (r *rig) nodeOf(s records.Sealer) *Connect {
 	if r.accounts.vault == nil {
 		r.accounts.vault = profile.NewVault(s, hashKey{}, r)
 	}
-	return New(Config{
-		Profiles: r.accounts.vault,
-		KV:       r.kv, Sealer: s, Integrations: r, Authority: r, Accounts: r.accounts, Provider: r.protocol, PublicURL: public, Logger: slog.New(slog.DiscardHandler), MaxLinks: 40_000,
+	log := slog.New(slog.DiscardHandler)
+	admits := intake.New(intake.Config{KV: r.kv, Accounts: r.accounts, Profiles: r.accounts.vault, Integrations: r, Revocations: r.Revocations, Logger: log})
+	c := New(Config{
+		KV: r.kv, Sealer: s, Integrations: r, Authority: r, Accounts: r.accounts, Intake: admits, Provider: r.protocol, PublicURL: public, Logger: log, MaxLinks: 40_000,
 	})
+	admits.Include(c)
+	return c
 }
+
+// All implements intake.Integrations. No two integrations share a client.
+func (*rig) All() []*integration.Integration { return nil }
 
 // link makes a link and returns its secret.
 func (r *rig) link(n NewLink) string {

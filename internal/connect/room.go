@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"strings"
 	"time"
 
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -90,7 +92,10 @@ func (c *Connect) count() error {
 	}
 	all, each := 0, make(map[string]int)
 	approvals := make(map[string]int)
-	err := c.kv.Scan(prefix, func(_ string, value []byte, _ uint64) error {
+	err := c.kv.Scan(prefix, func(key string, value []byte, _ uint64) error {
+		if strings.HasPrefix(key, intake.LockPrefix) {
+			return nil
+		}
 		var r struct {
 			Tenant string `json:"tenant"`
 		}

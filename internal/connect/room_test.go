@@ -31,7 +31,7 @@ func TestLinksAreLimitedInNumber(t *testing.T) {
 				t.Errorf("%s, one too many: %v", tenant.name, err)
 			}
 		}
-		if _, err := r.sweep(t.Context(), time.Now().Add(48*time.Hour)); err != nil {
+		if _, err := r.links.RemoveExpired(t.Context(), time.Now().Add(48*time.Hour)); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Minute)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -77,7 +78,7 @@ func (c *Connect) endRound(ctx context.Context, r *record, v *verdict, in *model
 	a, err := c.accounts.Account(ctx, r.connectedRef())
 	isHeld := r.ConfirmURL != "" || r.ChooseOrganisation // A link holds only one grant.
 	isUnconnected := errors.Is(err, model.ErrNotFound) || err == nil && a.State != model.StateActive
-	if isHeld || !isUnconnected || r.OnDuplicate == ReconnectDuplicate {
+	if isHeld || !isUnconnected || r.OnDuplicate == intake.ReconnectDuplicate {
 		// The access token is left to expire. Its revocation could also revoke the person's other tokens.
 		return ending{outcome: outcomeNextRound, withheld: true}
 	}

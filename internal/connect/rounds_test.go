@@ -8,6 +8,7 @@ import (
 
 	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -125,7 +126,7 @@ func TestAFirstGrantWithoutARefreshTokenIsNotHeldAndReplacesNothing(t *testing.T
 	for name, n := range map[string]NewLink{
 		"a reconnect": {},
 		"a choice":    {Options: Options{ChooseOrganisation: true}},
-		"a duplicate": {Options: Options{OnDuplicate: ReconnectDuplicate}},
+		"a duplicate": {Options: Options{OnDuplicate: intake.ReconnectDuplicate}},
 	} {
 		withholding(t, name, func(r *rig) {
 			if name == "a reconnect" {

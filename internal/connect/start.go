@@ -11,6 +11,7 @@ import (
 
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/scopeaccess"
+	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
@@ -122,7 +123,7 @@ func (c *Connect) open(ctx context.Context, link string) (*record, linkIntegrati
 		c.reportNotStarted(ctx, name, ended)
 		return nil, linkIntegration{}, ended
 	case !now.Before(r.ExpiresAt):
-		if c.clock.Wait(r.ExpiresAt) == 0 {
+		if c.links.HasPassed(r.ExpiresAt, now) {
 			c.reportExpired(ctx, name)
 		}
 		return nil, linkIntegration{}, ErrExpired
@@ -226,7 +227,7 @@ func (c *Connect) begin(ctx context.Context, name string, r *record, in linkInte
 	if f.Issuer, err = issuer(in, f.Variables); err != nil {
 		return Started{}, err
 	}
-	err = retryWrite(ctx, func() error {
+	err = records.Retry(ctx, func() error {
 		f.Verifier, err = c.sealer.Seal(ctx, f.label(r.Tenant, name), verifier)
 		return err
 	})

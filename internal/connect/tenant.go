@@ -6,6 +6,8 @@ import (
 	"errors"
 	"strings"
 
+	"github.com/grantd/grantd/internal/connect/intake"
+	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/erasure"
 )
@@ -18,17 +20,21 @@ func (c *Connect) DeleteLinks(ctx context.Context, tenant, user string) error {
 
 // EraseLinks is like [Connect.DeleteLinks] for several tenants and users.
 func (c *Connect) EraseLinks(ctx context.Context, erased erasure.Set) error {
+	covers := func(r *record) bool { return erased.Covers(r.ref(), r.User, r.CreatedAt) }
+	if err := c.dropGrants(ctx, covers); err != nil {
+		return err
+	}
 	for more := true; more; {
 		batch, holding := make(map[string]uint64), make(map[string]*record)
 		err := c.kv.Scan(prefix, func(key string, value []byte, rev uint64) error {
 			var r record
-			if json.Unmarshal(value, &r) == nil && erased.Covers(r.ref(), r.User, r.CreatedAt) {
+			if json.Unmarshal(value, &r) == nil && covers(&r) {
 				batch[key] = rev
 				if r.holdsGrant() {
 					holding[strings.TrimPrefix(key, prefix)] = &r
 				}
 			}
-			if len(batch) == sweepBatch {
+			if len(batch) == records.Batch {
 				return errFull
 			}
 			return ctx.Err()
@@ -40,7 +46,7 @@ func (c *Connect) EraseLinks(ctx context.Context, erased erasure.Set) error {
 			return nil
 		}
 		for name, r := range holding {
-			if err := c.revokeHeld(ctx, name, r); err != nil && !errors.Is(err, model.ErrSealed) { // a restore may have destroyed the key
+			if err := c.discardErased(ctx, name, r); err != nil {
 				return err
 			}
 		}
@@ -49,4 +55,33 @@ func (c *Connect) EraseLinks(ctx context.Context, erased erasure.Set) error {
 		}
 	}
 	return nil
+}
+
+// dropGrants marks the grants of some links as dropped, so that they do not keep each other from being revoked.
+func (c *Connect) dropGrants(ctx context.Context, covers func(*record) bool) error {
+	all, err := c.holding()
+	for name, r := range all {
+		if err != nil || !covers(r) {
+			continue
+		}
+		_, err = c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
+			if !r.holdsGrant() {
+				return false, nil, nil
+			}
+			r.drop(string(OutcomeEnded)) // The deletion would erase the event.
+			return true, nil, nil
+		})
+	}
+	return err
+}
+
+// discardErased hands over the grant of a link that is erased. A grant that another waiting one may share is not revoked.
+func (c *Connect) discardErased(ctx context.Context, name string, r *record) error {
+	request := c.request(name, r)
+	request.Refusal = &intake.Ended{Err: ErrEnded}
+	admitted, err := c.admitHeld(ctx, name, r, request)
+	if errors.Is(err, ErrEnded) || errors.Is(err, model.ErrSealed) { // A restore may have destroyed the key.
+		return admitted.DiscardErr
+	}
+	return err
 }

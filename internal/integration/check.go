@@ -11,6 +11,7 @@ import (
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/clientkey"
+	"github.com/grantd/grantd/wire"
 )
 
 // Bounds of an integration's fields, in bytes. maxOrigins is a number of entries.
@@ -51,6 +52,9 @@ func CheckSpec(spec Spec, facts catalog.Provider) error {
 	}
 	if err := checkSecretExpiry(spec); err != nil {
 		return err
+	}
+	if !slices.Contains([]string{"", wire.TransferAllow, wire.TransferRefuse}, spec.OnTransfer) {
+		return model.Invalid("on_transfer must be allow or refuse")
 	}
 	return CheckPages(spec)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/wire"
 )
 
 // Needs returns the features that a node needs to use the record of an integration.
@@ -22,6 +23,9 @@ func Needs(id string, value []byte) []feature.Feature {
 	}
 	if len(s.Signing)+len(s.Previous) > 0 { // An older node would not reseal them.
 		needs = append(needs, feature.WebhookSecrets)
+	}
+	if s.OnTransfer == wire.TransferRefuse {
+		needs = append(needs, feature.ForbiddenTransfers)
 	}
 	hasClient := s.ClientID != "" || len(s.Secret) > 0
 	if hasClient && hasPort(s.Overrides) {

@@ -8,6 +8,7 @@ import (
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/instant"
+	"github.com/grantd/grantd/wire"
 )
 
 // Incident is an integration's latest run of refusals that may be a mistake of the provider or the operator.
@@ -148,6 +149,9 @@ func (in *Integration) CanProbe(kind model.Kind) bool {
 // ConsentEndsEarlierTokens reports whether the provider keeps only the tokens of a person's latest consent.
 func (in *Integration) ConsentEndsEarlierTokens() bool { return in.Entry.TokenCap == 1 }
 
+// ForbidsTransfers reports whether an active account must not lose its grant to another account.
+func (in *Integration) ForbidsTransfers() bool { return in.OnTransfer == wire.TransferRefuse }
+
 // ChecksPassword reports whether the provider may count a failed check against a person's password.
 func (in *Integration) ChecksPassword() bool {
 	isPassword := func(input catalog.Input) bool { return strings.Contains(input.Name, "password") }
@@ -182,6 +186,8 @@ func (in *Integration) RetryObstacle(a *model.Account) string {
 		return "there is no refresh token"
 	case a.Reason == model.ReasonRevokedAtProvider:
 		return "the provider has reported that the grant is revoked"
+	case a.Reason == model.ReasonGrantReplaced:
+		return "a later consent has invalidated its tokens"
 	case a.RetryWork() != model.WorkRefresh:
 		return "the refresh token may have been used already"
 	case !a.Kind.HasReusableCredential() && in.ReuseRevokesOtherGrants():

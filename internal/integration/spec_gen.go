@@ -49,6 +49,11 @@ type Spec struct {
 	// The day on which the client secret expires, such as `2027-06-30`. grantd warns 14 days ahead. A
 	// request that replaces the secret and repeats the stored day removes the day.
 	ClientSecretExpiresOn string `json:"client_secret_expires_on,omitempty"`
+	// What a link, a claim or an exchange does if it would take the grant of another active account.
+	// That happens where a consent invalidates the earlier tokens, as at Shopify and Zoom. `allow` is
+	// the default. With `refuse`, the other account keeps working, and the request ends as
+	// `already_connected` or `account_exists`.
+	OnTransfer string `json:"on_transfer,omitempty"`
 
 	// Overrides replace fields of the catalogue entry.
 	Overrides map[string]json.RawMessage `json:"overrides,omitempty"`

@@ -79,6 +79,10 @@ type AccountOperations interface {
 	// CheckGrant stores that the provider is to be asked whether the account's grant still works, by a refresh or a
 	// check, and does not wait for the answer. It can be repeated: such requests are bounded in rate for each account.
 	CheckGrant(ctx context.Context, ref Ref) (NoticeResult, error)
+	// NoteReplaced says that a later consent has probably invalidated the account's tokens of some generation. The
+	// account asks the provider, and a refusal has the reason [ReasonGrantReplaced]. An account that cannot ask
+	// changes to needs_reauth at once. NoteReplaced can be repeated.
+	NoteReplaced(ctx context.Context, ref Ref, generation uint64) error
 	// NoteScopeRefusal adds the scopes to those that the account lacks.
 	NoteScopeRefusal(ctx context.Context, ref Ref, r ScopeRefusal) error
 	// NoteCalls merges the calls that a node has seen into those of the account, and may begin a refresh or a

@@ -77,6 +77,9 @@ const (
 	ReasonUnrecognised   = "unrecognised_refusal" // the provider kept sending refusals that do not mention the grant, see [RefusalRecovering]
 	// ReasonRevokedAtProvider means that an application passed on the provider's [RevocationNotice].
 	ReasonRevokedAtProvider = "revoked_at_provider"
+	// ReasonGrantReplaced means that a later consent has invalidated the account's tokens, and that the account has
+	// not got the new ones. It is also the reason of a disconnect by which another account takes the tokens.
+	ReasonGrantReplaced = "grant_replaced"
 )
 
 // Reasons of [WhatImported] if the token was imported before and the account keeps what it has.

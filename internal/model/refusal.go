@@ -102,7 +102,7 @@ func ReasonAllowsRetry(kind Kind, reason string) bool {
 	switch reason {
 	case ReasonNoRefreshToken:
 		return true
-	case ReasonOldBackup, ReasonMayBeSpent, ReasonUnrecognised, ReasonRevokedAtProvider:
+	case ReasonOldBackup, ReasonMayBeSpent, ReasonUnrecognised, ReasonRevokedAtProvider, ReasonGrantReplaced:
 		return false
 	}
 	return kind != KindValuesExchange

@@ -28,6 +28,14 @@ type GrantCheck struct {
 	// Begun is set if a request has begun since the last notice. The provider may have answered an earlier request
 	// before the uninstall, so only such a request completes the check.
 	Begun bool
+	// Replaced is set if a later consent has probably invalidated the credential of that generation.
+	Replaced bool
+}
+
+// IsProbablyReplaced reports whether a refusal of the account's credential has the reason [ReasonGrantReplaced].
+func (a *Account) IsProbablyReplaced() bool {
+	check := a.Schedule.GrantCheck
+	return check.Replaced && check.Generation == a.Credential.Generation
 }
 
 // IsPending reports whether there is a check to make.

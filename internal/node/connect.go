@@ -22,7 +22,7 @@ type linkKV struct {
 	}
 }
 
-// DeleteAll implements connect.KV. It runs on the node that leads the group.
+// DeleteAll implements records.KV. It runs on the node that leads the group.
 func (kv linkKV) DeleteAll(ctx context.Context, revisions map[string]uint64) error {
 	return kv.sweeper.DeleteAll(ctx, revisions)
 }
@@ -36,29 +36,6 @@ func (c connectAccounts) Account(ctx context.Context, ref model.Ref) (model.Acco
 	return c.core.Accounts().Account(ctx, ref)
 }
 
-// Accounts implements connect.Accounts.
-func (c connectAccounts) Accounts(ctx context.Context, q model.Query) (model.Page, error) {
-	return c.core.Accounts().Accounts(ctx, q)
-}
-
-// Import implements connect.Accounts.
-func (c connectAccounts) Import(ctx context.Context, in model.Import) (model.AccountView, bool, error) {
-	return c.core.Accounts().Import(ctx, in)
-}
-
-// Disconnect implements connect.Accounts.
-func (c connectAccounts) Disconnect(ctx context.Context, ref model.Ref, revoke model.Revoke) (model.AccountView, error) {
-	return c.core.Accounts().Disconnect(ctx, ref, revoke)
-}
-
-// Discard implements connect.Accounts.
-func (c connectAccounts) Discard(ctx context.Context, in model.Import) error {
-	if in.Refused != "" && !c.core.canRememberGrants() { // An earlier version would revoke the grant at once.
-		return nil
-	}
-	return c.core.Accounts().Discard(ctx, in)
-}
-
 // NoteLinkFailure implements connect.Accounts.
 func (c connectAccounts) NoteLinkFailure(ctx context.Context, ref model.Ref, end model.LinkFailure) error {
 	return c.core.Accounts().NoteLinkFailure(ctx, ref, end)
@@ -70,12 +47,15 @@ func (c connectAccounts) NoteLinkFailure(ctx context.Context, ref model.Ref, end
 // on every node. All of it works until ctx ends.
 func (core *Core) startConnect(ctx context.Context, c CoreConfig) {
 	core.installStore = core.newInstallStore()
+	core.intake = core.newIntake()
 	core.Connect = connect.New(connect.Config{
 		KV: linkKV{core.Member.WriteThrough(), core.host.KV()}, Sealer: core.Sealer, Integrations: core.Registry.Integrations,
 		Authority: linkAuthority{keys: core.Registry.Keys, jobs: core.Registry.Jobs},
 		Accounts:  connectAccounts{core}, Provider: core.grants, PublicURL: c.PublicURL, CheckImport: core.checkImport, Logger: c.Logger,
-		Profiles: core.Registry.Profiles, Require: core.Member.Gate().Require, Installs: core.installStore,
+		Intake: core.intake, Require: core.Member.Gate().Require, Installs: core.installStore,
 	})
+	core.intake.Include(core.installStore) // Installs come first, because a claim passes the grant on to a link.
+	core.intake.Include(core.Connect)
 	core.startInstalls(ctx, c)
 	core.background.Go(func() { core.Connect.Sweep(ctx, core.Member.LeadsMeta) })
 	core.background.Go(func() { core.Connect.Poll(ctx, core.Member.LeadsMeta) })

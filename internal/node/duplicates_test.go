@@ -12,6 +12,7 @@ import (
 
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/node/nodetest"
 )
@@ -31,7 +32,7 @@ func TestOnePersonInThreeTabsAtThreeNodesGetsOneAccount(t *testing.T) {
 		answers, browsers := make([]url.Values, len(nodes)), make([]string, len(nodes))
 		for i, at := range nodes {
 			made, err := c.Core("n1").Connect.Create(within(t, 10*time.Second), connect.NewLink{
-				Ref: model.Ref{Tenant: "acme", ID: at}, Integration: nodetest.Integration, Options: connect.Options{OnDuplicate: connect.ReconnectDuplicate},
+				Ref: model.Ref{Tenant: "acme", ID: at}, Integration: nodetest.Integration, Options: connect.Options{OnDuplicate: intake.ReconnectDuplicate},
 			})
 			if err != nil {
 				t.Fatal(err)

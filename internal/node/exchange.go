@@ -13,21 +13,10 @@ import (
 func (core *Core) startExchanges(ctx context.Context) {
 	core.ledger = &exchange.Ledger{KV: linkKV{core.Member.KV(), core.host.KV()}, Node: core.name, Boot: core.boot, Logger: core.log}
 	core.exchanger = exchange.NewLeader(exchange.Config{
-		Ledger: core.ledger, Integrations: core.Registry.Integrations, Actors: core.Actors, Accounts: connectAccounts{core}, Provider: core.grants,
-		Profiles: core.Registry.Profiles, Endings: core.Registry.Jobs, CheckImport: core.checkImport, Quiet: core.Quiet, Logger: core.log,
-		Reinstall: core.Connect.Reinstall, AwaitTurn: core.Connect.AwaitTurn,
+		Ledger: core.ledger, Integrations: core.Registry.Integrations, Actors: core.Actors, Intake: core.intake, Provider: core.grants,
+		Endings: core.Registry.Jobs, CheckImport: core.checkImport, Quiet: core.Quiet, Logger: core.log,
 	})
 	core.background.Go(func() { core.ledger.Sweep(ctx, core.Member.LeadsMeta) })
-}
-
-// CheckGrant implements exchange.Accounts.
-func (c connectAccounts) CheckGrant(ctx context.Context, ref model.Ref) (model.NoticeResult, error) {
-	return c.core.Accounts().CheckGrant(ctx, ref)
-}
-
-// DisconnectForTransfer implements connect.Accounts.
-func (c connectAccounts) DisconnectForTransfer(ctx context.Context, ref model.Ref, generation uint64) (model.AccountView, error) {
-	return c.core.Accounts().DisconnectForTransfer(ctx, ref, generation)
 }
 
 // Exchange has the leader of the account's shard carry out an exchange that is checked.

@@ -2,8 +2,11 @@ package node
 
 import (
 	"context"
+	"errors"
 
 	"github.com/grantd/grantd/internal/connect/install"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/verdict"
 	"github.com/grantd/grantd/internal/web/httpapi"
 )
 
@@ -17,14 +20,24 @@ func (core *Core) newInstallStore() *install.Store {
 // startInstalls lets installs start at providers. While this node leads the meta group, it sweeps them, until ctx ends.
 func (core *Core) startInstalls(ctx context.Context, c CoreConfig) {
 	core.installReceiver = install.NewReceiver(install.Config{
-		Store: core.installStore, Provider: core.grants, Links: core.Connect, Profiles: core.Registry.Profiles,
-		ClientSecrets: core.Registry.Integrations.AcceptedClientSecrets, Discard: connectAccounts{core}.Discard,
-		Require: core.Member.Gate().Require, Quiet: core.Quiet, PublicURL: c.PublicURL, Logger: c.Logger,
+		Store: core.installStore, Provider: core.grants, Intake: core.intake, Accounts: connectAccounts{core}, Profiles: core.Registry.Profiles,
+		ClientSecrets: core.Registry.Integrations.AcceptedClientSecrets,
+		Require:       core.Member.Gate().Require, Quiet: core.Quiet, PublicURL: c.PublicURL, Logger: c.Logger,
 	})
 	core.background.Go(func() { core.installReceiver.Sweep(ctx, core.Member.LeadsMeta) })
 }
 
 // installs returns what the HTTP API needs for installs.
 func (core *Core) installs() httpapi.Installs {
-	return httpapi.Installs{Receiver: core.installReceiver, Store: core.installStore, Claims: core.Connect}
+	return httpapi.Installs{Receiver: core.installReceiver, Store: core.installStore, Claims: core.Connect, Waiting: core.intake}
+}
+
+// IsRefused implements install.Accounts.
+func (c connectAccounts) IsRefused(ctx context.Context, a *model.Account) bool {
+	token, err := c.core.Accounts().Token(ctx, a.Ref, 0)
+	if err != nil {
+		return errors.Is(err, model.ErrNeedsReauth) || errors.Is(err, model.ErrDisconnected)
+	}
+	probe, err := c.core.grants.ProbeAPI(ctx, a, token, "")
+	return err == nil && probe.Verdict == verdict.Refused
 }

@@ -37,9 +37,5 @@ func (o actorOrganisations) HasUnconfirmedGrant(ctx context.Context, integration
 	if err := o.core.Member.CatchUp(ctx); err != nil {
 		return false, err
 	}
-	// Installs come first, because a claim passes the grant on to a link.
-	if held, err := o.core.installStore.HasUnclaimedGrant(integration, grantIDs); held || err != nil {
-		return held, err
-	}
-	return o.core.Connect.HasUnconfirmedGrant(integration, grantIDs)
+	return o.core.intake.IsAwaited(integration, grantIDs)
 }

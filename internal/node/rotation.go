@@ -72,8 +72,8 @@ func (s sealedStore) Reseal(ctx context.Context, present map[string]uint32, pace
 	}
 	links, failed := s.core.Connect.Reseal(ctx, present, pace)
 	left, err = left+links, errors.Join(err, failed)
-	if key, wanted := present[model.SystemTenant]; wanted {
-		installs, failed := s.core.installStore.Reseal(ctx, key, pace)
+	if _, wanted := present[model.SystemTenant]; wanted {
+		installs, failed := s.core.installStore.Reseal(ctx, present, pace)
 		left, err = left+installs, errors.Join(err, failed)
 		entries, failed := s.core.Registry.Reseal(ctx, pace)
 		left, err = left+entries, errors.Join(err, failed)

@@ -588,10 +588,11 @@ type AccountRecord struct {
 	RevokingOtherGrants bool              `protobuf:"varint,83,opt,name=revoking_other_grants,json=revokingOtherGrants,proto3" json:"revoking_other_grants,omitempty"`
 	Replaced            bool              `protobuf:"varint,84,opt,name=replaced,proto3" json:"replaced,omitempty"`                                                    // only in a revocation
 	OtherGrantsComplete bool              `protobuf:"varint,85,opt,name=other_grants_complete,json=otherGrantsComplete,proto3" json:"other_grants_complete,omitempty"` // belongs to model.OtherGrants
-	// The next three fields are model.GrantCheck.
+	// The next four fields are model.GrantCheck.
 	GrantCheckAt         *timestamppb.Timestamp `protobuf:"bytes,86,opt,name=grant_check_at,json=grantCheckAt,proto3" json:"grant_check_at,omitempty"`
 	GrantCheckGeneration uint64                 `protobuf:"varint,87,opt,name=grant_check_generation,json=grantCheckGeneration,proto3" json:"grant_check_generation,omitempty"`
 	GrantCheckBegun      bool                   `protobuf:"varint,88,opt,name=grant_check_begun,json=grantCheckBegun,proto3" json:"grant_check_begun,omitempty"`
+	GrantCheckReplaced   bool                   `protobuf:"varint,89,opt,name=grant_check_replaced,json=grantCheckReplaced,proto3" json:"grant_check_replaced,omitempty"`
 	unknownFields        protoimpl.UnknownFields
 	sizeCache            protoimpl.SizeCache
 }
@@ -1224,6 +1225,13 @@ func (x *AccountRecord) GetGrantCheckGeneration() uint64 {
 func (x *AccountRecord) GetGrantCheckBegun() bool {
 	if x != nil {
 		return x.GrantCheckBegun
+	}
+	return false
+}
+
+func (x *AccountRecord) GetGrantCheckReplaced() bool {
+	if x != nil {
+		return x.GrantCheckReplaced
 	}
 	return false
 }
@@ -2435,7 +2443,7 @@ const file_storage_proto_rawDesc = "" +
 	"conf_index\x18\x03 \x01(\x04R\tconfIndex\x12\x12\n" +
 	"\x04conf\x18\x04 \x01(\fR\x04conf\x12\x16\n" +
 	"\x06counts\x18\x0f \x01(\x04R\x06counts\x12#\n" +
-	"\raccount_index\x18\t \x01(\x04R\faccountIndexJ\x04\b\x05\x10\x06J\x04\b\x06\x10\aJ\x04\b\b\x10\tJ\x04\b\r\x10\x0eJ\x04\b\x0e\x10\x0fJ\x04\b\a\x10\b\"\xf0!\n" +
+	"\raccount_index\x18\t \x01(\x04R\faccountIndexJ\x04\b\x05\x10\x06J\x04\b\x06\x10\aJ\x04\b\b\x10\tJ\x04\b\r\x10\x0eJ\x04\b\x0e\x10\x0fJ\x04\b\a\x10\b\"\xa2\"\n" +
 	"\rAccountRecord\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12 \n" +
 	"\vintegration\x18\x02 \x01(\tR\vintegration\x12\x1a\n" +
@@ -2536,7 +2544,8 @@ const file_storage_proto_rawDesc = "" +
 	"\x15other_grants_complete\x18U \x01(\bR\x13otherGrantsComplete\x12@\n" +
 	"\x0egrant_check_at\x18V \x01(\v2\x1a.google.protobuf.TimestampR\fgrantCheckAt\x124\n" +
 	"\x16grant_check_generation\x18W \x01(\x04R\x14grantCheckGeneration\x12*\n" +
-	"\x11grant_check_begun\x18X \x01(\bR\x0fgrantCheckBegun\x1a<\n" +
+	"\x11grant_check_begun\x18X \x01(\bR\x0fgrantCheckBegun\x120\n" +
+	"\x14grant_check_replaced\x18Y \x01(\bR\x12grantCheckReplaced\x1a<\n" +
 	"\x0eVariablesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a8\n" +

@@ -203,7 +203,7 @@ func (x Fate_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Fate_State.Descriptor instead.
 func (Fate_State) EnumDescriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{37, 0}
+	return file_rpc_proto_rawDescGZIP(), []int{38, 0}
 }
 
 type Request struct {
@@ -264,6 +264,7 @@ type Request struct {
 	//	*Request_Exchange
 	//	*Request_Notice
 	//	*Request_CheckGrant
+	//	*Request_Replaced
 	//	*Request_ShardPageOfGrant
 	//	*Request_Deliveries
 	//	*Request_Replay
@@ -746,6 +747,15 @@ func (x *Request) GetCheckGrant() *Ref {
 	return nil
 }
 
+func (x *Request) GetReplaced() *ReplacedRequest {
+	if x != nil {
+		if x, ok := x.Kind.(*Request_Replaced); ok {
+			return x.Replaced
+		}
+	}
+	return nil
+}
+
 func (x *Request) GetShardPageOfGrant() *ShardPageRequest {
 	if x != nil {
 		if x, ok := x.Kind.(*Request_ShardPageOfGrant); ok {
@@ -1094,6 +1104,10 @@ type Request_CheckGrant struct {
 	CheckGrant *Ref `protobuf:"bytes,122,opt,name=check_grant,json=checkGrant,proto3,oneof"` // answered with noticed
 }
 
+type Request_Replaced struct {
+	Replaced *ReplacedRequest `protobuf:"bytes,123,opt,name=replaced,proto3,oneof"` // answered with noted
+}
+
 type Request_ShardPageOfGrant struct {
 	// A shard_page with grant_id. It is a kind of its own, so that nodes that would ignore the id
 	// refuse it.
@@ -1253,6 +1267,8 @@ func (*Request_Exchange) isRequest_Kind() {}
 func (*Request_Notice) isRequest_Kind() {}
 
 func (*Request_CheckGrant) isRequest_Kind() {}
+
+func (*Request_Replaced) isRequest_Kind() {}
 
 func (*Request_ShardPageOfGrant) isRequest_Kind() {}
 
@@ -4927,6 +4943,59 @@ func (x *NoticeRequest) GetReason() string {
 	return ""
 }
 
+// ReplacedRequest says that a later consent has probably invalidated the tokens of an account.
+type ReplacedRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Ref           *Ref                   `protobuf:"bytes,1,opt,name=ref,proto3" json:"ref,omitempty"`
+	Generation    uint64                 `protobuf:"varint,2,opt,name=generation,proto3" json:"generation,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReplacedRequest) Reset() {
+	*x = ReplacedRequest{}
+	mi := &file_rpc_proto_msgTypes[35]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReplacedRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReplacedRequest) ProtoMessage() {}
+
+func (x *ReplacedRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_rpc_proto_msgTypes[35]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReplacedRequest.ProtoReflect.Descriptor instead.
+func (*ReplacedRequest) Descriptor() ([]byte, []int) {
+	return file_rpc_proto_rawDescGZIP(), []int{35}
+}
+
+func (x *ReplacedRequest) GetRef() *Ref {
+	if x != nil {
+		return x.Ref
+	}
+	return nil
+}
+
+func (x *ReplacedRequest) GetGeneration() uint64 {
+	if x != nil {
+		return x.Generation
+	}
+	return 0
+}
+
 // Noticed says what a notice has done to the account.
 type Noticed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4937,7 +5006,7 @@ type Noticed struct {
 
 func (x *Noticed) Reset() {
 	*x = Noticed{}
-	mi := &file_rpc_proto_msgTypes[35]
+	mi := &file_rpc_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4949,7 +5018,7 @@ func (x *Noticed) String() string {
 func (*Noticed) ProtoMessage() {}
 
 func (x *Noticed) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[35]
+	mi := &file_rpc_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4962,7 +5031,7 @@ func (x *Noticed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Noticed.ProtoReflect.Descriptor instead.
 func (*Noticed) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{35}
+	return file_rpc_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Noticed) GetResult() string {
@@ -4985,7 +5054,7 @@ type FateRequest struct {
 
 func (x *FateRequest) Reset() {
 	*x = FateRequest{}
-	mi := &file_rpc_proto_msgTypes[36]
+	mi := &file_rpc_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4997,7 +5066,7 @@ func (x *FateRequest) String() string {
 func (*FateRequest) ProtoMessage() {}
 
 func (x *FateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[36]
+	mi := &file_rpc_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5010,7 +5079,7 @@ func (x *FateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FateRequest.ProtoReflect.Descriptor instead.
 func (*FateRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{36}
+	return file_rpc_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *FateRequest) GetRef() *Ref {
@@ -5053,7 +5122,7 @@ type Fate struct {
 
 func (x *Fate) Reset() {
 	*x = Fate{}
-	mi := &file_rpc_proto_msgTypes[37]
+	mi := &file_rpc_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5065,7 +5134,7 @@ func (x *Fate) String() string {
 func (*Fate) ProtoMessage() {}
 
 func (x *Fate) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[37]
+	mi := &file_rpc_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5078,7 +5147,7 @@ func (x *Fate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fate.ProtoReflect.Descriptor instead.
 func (*Fate) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{37}
+	return file_rpc_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Fate) GetState() Fate_State {
@@ -5120,7 +5189,7 @@ type OfferRequest struct {
 
 func (x *OfferRequest) Reset() {
 	*x = OfferRequest{}
-	mi := &file_rpc_proto_msgTypes[38]
+	mi := &file_rpc_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5132,7 +5201,7 @@ func (x *OfferRequest) String() string {
 func (*OfferRequest) ProtoMessage() {}
 
 func (x *OfferRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[38]
+	mi := &file_rpc_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5145,7 +5214,7 @@ func (x *OfferRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferRequest.ProtoReflect.Descriptor instead.
 func (*OfferRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{38}
+	return file_rpc_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *OfferRequest) GetRef() *Ref {
@@ -5171,7 +5240,7 @@ type Taken struct {
 
 func (x *Taken) Reset() {
 	*x = Taken{}
-	mi := &file_rpc_proto_msgTypes[39]
+	mi := &file_rpc_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5183,7 +5252,7 @@ func (x *Taken) String() string {
 func (*Taken) ProtoMessage() {}
 
 func (x *Taken) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[39]
+	mi := &file_rpc_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5196,7 +5265,7 @@ func (x *Taken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Taken.ProtoReflect.Descriptor instead.
 func (*Taken) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{39}
+	return file_rpc_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Taken) GetTaken() bool {
@@ -5220,7 +5289,7 @@ type DisconnectRequest struct {
 
 func (x *DisconnectRequest) Reset() {
 	*x = DisconnectRequest{}
-	mi := &file_rpc_proto_msgTypes[40]
+	mi := &file_rpc_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5232,7 +5301,7 @@ func (x *DisconnectRequest) String() string {
 func (*DisconnectRequest) ProtoMessage() {}
 
 func (x *DisconnectRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[40]
+	mi := &file_rpc_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5245,7 +5314,7 @@ func (x *DisconnectRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DisconnectRequest.ProtoReflect.Descriptor instead.
 func (*DisconnectRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{40}
+	return file_rpc_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *DisconnectRequest) GetRef() *Ref {
@@ -5290,7 +5359,7 @@ type HandoverRequest struct {
 
 func (x *HandoverRequest) Reset() {
 	*x = HandoverRequest{}
-	mi := &file_rpc_proto_msgTypes[41]
+	mi := &file_rpc_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5302,7 +5371,7 @@ func (x *HandoverRequest) String() string {
 func (*HandoverRequest) ProtoMessage() {}
 
 func (x *HandoverRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[41]
+	mi := &file_rpc_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5315,7 +5384,7 @@ func (x *HandoverRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandoverRequest.ProtoReflect.Descriptor instead.
 func (*HandoverRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{41}
+	return file_rpc_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *HandoverRequest) GetRef() *Ref {
@@ -5364,7 +5433,7 @@ type AdoptRequest struct {
 
 func (x *AdoptRequest) Reset() {
 	*x = AdoptRequest{}
-	mi := &file_rpc_proto_msgTypes[42]
+	mi := &file_rpc_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5376,7 +5445,7 @@ func (x *AdoptRequest) String() string {
 func (*AdoptRequest) ProtoMessage() {}
 
 func (x *AdoptRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[42]
+	mi := &file_rpc_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5389,7 +5458,7 @@ func (x *AdoptRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AdoptRequest.ProtoReflect.Descriptor instead.
 func (*AdoptRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{42}
+	return file_rpc_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *AdoptRequest) GetRef() *Ref {
@@ -5417,7 +5486,7 @@ type RenameRequest struct {
 
 func (x *RenameRequest) Reset() {
 	*x = RenameRequest{}
-	mi := &file_rpc_proto_msgTypes[43]
+	mi := &file_rpc_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5429,7 +5498,7 @@ func (x *RenameRequest) String() string {
 func (*RenameRequest) ProtoMessage() {}
 
 func (x *RenameRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[43]
+	mi := &file_rpc_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5442,7 +5511,7 @@ func (x *RenameRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenameRequest.ProtoReflect.Descriptor instead.
 func (*RenameRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{43}
+	return file_rpc_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *RenameRequest) GetRef() *Ref {
@@ -5473,7 +5542,7 @@ type EditRequest struct {
 
 func (x *EditRequest) Reset() {
 	*x = EditRequest{}
-	mi := &file_rpc_proto_msgTypes[44]
+	mi := &file_rpc_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5485,7 +5554,7 @@ func (x *EditRequest) String() string {
 func (*EditRequest) ProtoMessage() {}
 
 func (x *EditRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[44]
+	mi := &file_rpc_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5498,7 +5567,7 @@ func (x *EditRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EditRequest.ProtoReflect.Descriptor instead.
 func (*EditRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{44}
+	return file_rpc_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *EditRequest) GetRef() *Ref {
@@ -5556,7 +5625,7 @@ type HoldersRequest struct {
 
 func (x *HoldersRequest) Reset() {
 	*x = HoldersRequest{}
-	mi := &file_rpc_proto_msgTypes[45]
+	mi := &file_rpc_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5568,7 +5637,7 @@ func (x *HoldersRequest) String() string {
 func (*HoldersRequest) ProtoMessage() {}
 
 func (x *HoldersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[45]
+	mi := &file_rpc_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5581,7 +5650,7 @@ func (x *HoldersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HoldersRequest.ProtoReflect.Descriptor instead.
 func (*HoldersRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{45}
+	return file_rpc_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *HoldersRequest) GetShard() uint32 {
@@ -5650,7 +5719,7 @@ type Holders struct {
 
 func (x *Holders) Reset() {
 	*x = Holders{}
-	mi := &file_rpc_proto_msgTypes[46]
+	mi := &file_rpc_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5662,7 +5731,7 @@ func (x *Holders) String() string {
 func (*Holders) ProtoMessage() {}
 
 func (x *Holders) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[46]
+	mi := &file_rpc_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5675,7 +5744,7 @@ func (x *Holders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holders.ProtoReflect.Descriptor instead.
 func (*Holders) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{46}
+	return file_rpc_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Holders) GetCount() uint32 {
@@ -5703,7 +5772,7 @@ type UsersRequest struct {
 
 func (x *UsersRequest) Reset() {
 	*x = UsersRequest{}
-	mi := &file_rpc_proto_msgTypes[47]
+	mi := &file_rpc_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5715,7 +5784,7 @@ func (x *UsersRequest) String() string {
 func (*UsersRequest) ProtoMessage() {}
 
 func (x *UsersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[47]
+	mi := &file_rpc_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5728,7 +5797,7 @@ func (x *UsersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UsersRequest.ProtoReflect.Descriptor instead.
 func (*UsersRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{47}
+	return file_rpc_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *UsersRequest) GetShard() uint32 {
@@ -5754,7 +5823,7 @@ type Users struct {
 
 func (x *Users) Reset() {
 	*x = Users{}
-	mi := &file_rpc_proto_msgTypes[48]
+	mi := &file_rpc_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5766,7 +5835,7 @@ func (x *Users) String() string {
 func (*Users) ProtoMessage() {}
 
 func (x *Users) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[48]
+	mi := &file_rpc_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5779,7 +5848,7 @@ func (x *Users) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Users.ProtoReflect.Descriptor instead.
 func (*Users) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{48}
+	return file_rpc_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Users) GetCount() uint32 {
@@ -5802,7 +5871,7 @@ type HandoutRequest struct {
 
 func (x *HandoutRequest) Reset() {
 	*x = HandoutRequest{}
-	mi := &file_rpc_proto_msgTypes[49]
+	mi := &file_rpc_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5814,7 +5883,7 @@ func (x *HandoutRequest) String() string {
 func (*HandoutRequest) ProtoMessage() {}
 
 func (x *HandoutRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[49]
+	mi := &file_rpc_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5827,7 +5896,7 @@ func (x *HandoutRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandoutRequest.ProtoReflect.Descriptor instead.
 func (*HandoutRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{49}
+	return file_rpc_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *HandoutRequest) GetRef() *Ref {
@@ -5871,7 +5940,7 @@ type LinkEndRequest struct {
 
 func (x *LinkEndRequest) Reset() {
 	*x = LinkEndRequest{}
-	mi := &file_rpc_proto_msgTypes[50]
+	mi := &file_rpc_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5883,7 +5952,7 @@ func (x *LinkEndRequest) String() string {
 func (*LinkEndRequest) ProtoMessage() {}
 
 func (x *LinkEndRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[50]
+	mi := &file_rpc_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5896,7 +5965,7 @@ func (x *LinkEndRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkEndRequest.ProtoReflect.Descriptor instead.
 func (*LinkEndRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{50}
+	return file_rpc_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *LinkEndRequest) GetRef() *Ref {
@@ -5940,7 +6009,7 @@ type ScopeRefusalRequest struct {
 
 func (x *ScopeRefusalRequest) Reset() {
 	*x = ScopeRefusalRequest{}
-	mi := &file_rpc_proto_msgTypes[51]
+	mi := &file_rpc_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5952,7 +6021,7 @@ func (x *ScopeRefusalRequest) String() string {
 func (*ScopeRefusalRequest) ProtoMessage() {}
 
 func (x *ScopeRefusalRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[51]
+	mi := &file_rpc_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5965,7 +6034,7 @@ func (x *ScopeRefusalRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScopeRefusalRequest.ProtoReflect.Descriptor instead.
 func (*ScopeRefusalRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{51}
+	return file_rpc_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *ScopeRefusalRequest) GetRef() *Ref {
@@ -6000,7 +6069,7 @@ type CallsRequest struct {
 
 func (x *CallsRequest) Reset() {
 	*x = CallsRequest{}
-	mi := &file_rpc_proto_msgTypes[52]
+	mi := &file_rpc_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6012,7 +6081,7 @@ func (x *CallsRequest) String() string {
 func (*CallsRequest) ProtoMessage() {}
 
 func (x *CallsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[52]
+	mi := &file_rpc_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6025,7 +6094,7 @@ func (x *CallsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallsRequest.ProtoReflect.Descriptor instead.
 func (*CallsRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{52}
+	return file_rpc_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *CallsRequest) GetRef() *Ref {
@@ -6057,7 +6126,7 @@ type Calls struct {
 
 func (x *Calls) Reset() {
 	*x = Calls{}
-	mi := &file_rpc_proto_msgTypes[53]
+	mi := &file_rpc_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6069,7 +6138,7 @@ func (x *Calls) String() string {
 func (*Calls) ProtoMessage() {}
 
 func (x *Calls) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[53]
+	mi := &file_rpc_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6082,7 +6151,7 @@ func (x *Calls) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Calls.ProtoReflect.Descriptor instead.
 func (*Calls) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{53}
+	return file_rpc_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Calls) GetFailures() []*CallFailure {
@@ -6138,7 +6207,7 @@ type CallFailure struct {
 
 func (x *CallFailure) Reset() {
 	*x = CallFailure{}
-	mi := &file_rpc_proto_msgTypes[54]
+	mi := &file_rpc_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6150,7 +6219,7 @@ func (x *CallFailure) String() string {
 func (*CallFailure) ProtoMessage() {}
 
 func (x *CallFailure) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[54]
+	mi := &file_rpc_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6163,7 +6232,7 @@ func (x *CallFailure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallFailure.ProtoReflect.Descriptor instead.
 func (*CallFailure) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{54}
+	return file_rpc_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *CallFailure) GetStatus() uint32 {
@@ -6242,7 +6311,7 @@ type Unusable struct {
 
 func (x *Unusable) Reset() {
 	*x = Unusable{}
-	mi := &file_rpc_proto_msgTypes[55]
+	mi := &file_rpc_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6254,7 +6323,7 @@ func (x *Unusable) String() string {
 func (*Unusable) ProtoMessage() {}
 
 func (x *Unusable) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[55]
+	mi := &file_rpc_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6267,7 +6336,7 @@ func (x *Unusable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unusable.ProtoReflect.Descriptor instead.
 func (*Unusable) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{55}
+	return file_rpc_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Unusable) GetCause() string {
@@ -6306,7 +6375,7 @@ type Noted struct {
 
 func (x *Noted) Reset() {
 	*x = Noted{}
-	mi := &file_rpc_proto_msgTypes[56]
+	mi := &file_rpc_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6318,7 +6387,7 @@ func (x *Noted) String() string {
 func (*Noted) ProtoMessage() {}
 
 func (x *Noted) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[56]
+	mi := &file_rpc_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6331,7 +6400,7 @@ func (x *Noted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Noted.ProtoReflect.Descriptor instead.
 func (*Noted) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{56}
+	return file_rpc_proto_rawDescGZIP(), []int{57}
 }
 
 type PutRequest struct {
@@ -6345,7 +6414,7 @@ type PutRequest struct {
 
 func (x *PutRequest) Reset() {
 	*x = PutRequest{}
-	mi := &file_rpc_proto_msgTypes[57]
+	mi := &file_rpc_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6357,7 +6426,7 @@ func (x *PutRequest) String() string {
 func (*PutRequest) ProtoMessage() {}
 
 func (x *PutRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[57]
+	mi := &file_rpc_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6370,7 +6439,7 @@ func (x *PutRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutRequest.ProtoReflect.Descriptor instead.
 func (*PutRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{57}
+	return file_rpc_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *PutRequest) GetKey() string {
@@ -6406,7 +6475,7 @@ type TellRequest struct {
 
 func (x *TellRequest) Reset() {
 	*x = TellRequest{}
-	mi := &file_rpc_proto_msgTypes[58]
+	mi := &file_rpc_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6418,7 +6487,7 @@ func (x *TellRequest) String() string {
 func (*TellRequest) ProtoMessage() {}
 
 func (x *TellRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[58]
+	mi := &file_rpc_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6431,7 +6500,7 @@ func (x *TellRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TellRequest.ProtoReflect.Descriptor instead.
 func (*TellRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{58}
+	return file_rpc_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *TellRequest) GetPut() *PutRequest {
@@ -6476,7 +6545,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_rpc_proto_msgTypes[59]
+	mi := &file_rpc_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6488,7 +6557,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[59]
+	mi := &file_rpc_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6501,7 +6570,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{59}
+	return file_rpc_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Event) GetId() string {
@@ -6638,7 +6707,7 @@ type OutboxRequest struct {
 
 func (x *OutboxRequest) Reset() {
 	*x = OutboxRequest{}
-	mi := &file_rpc_proto_msgTypes[60]
+	mi := &file_rpc_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6650,7 +6719,7 @@ func (x *OutboxRequest) String() string {
 func (*OutboxRequest) ProtoMessage() {}
 
 func (x *OutboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[60]
+	mi := &file_rpc_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6663,7 +6732,7 @@ func (x *OutboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutboxRequest.ProtoReflect.Descriptor instead.
 func (*OutboxRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{60}
+	return file_rpc_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *OutboxRequest) GetGroup() uint32 {
@@ -6705,7 +6774,7 @@ type Outbox struct {
 
 func (x *Outbox) Reset() {
 	*x = Outbox{}
-	mi := &file_rpc_proto_msgTypes[61]
+	mi := &file_rpc_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6717,7 +6786,7 @@ func (x *Outbox) String() string {
 func (*Outbox) ProtoMessage() {}
 
 func (x *Outbox) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[61]
+	mi := &file_rpc_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6730,7 +6799,7 @@ func (x *Outbox) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outbox.ProtoReflect.Descriptor instead.
 func (*Outbox) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{61}
+	return file_rpc_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Outbox) GetFirst() uint64 {
@@ -6765,7 +6834,7 @@ type StoredEvent struct {
 
 func (x *StoredEvent) Reset() {
 	*x = StoredEvent{}
-	mi := &file_rpc_proto_msgTypes[62]
+	mi := &file_rpc_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6777,7 +6846,7 @@ func (x *StoredEvent) String() string {
 func (*StoredEvent) ProtoMessage() {}
 
 func (x *StoredEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[62]
+	mi := &file_rpc_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6790,7 +6859,7 @@ func (x *StoredEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StoredEvent.ProtoReflect.Descriptor instead.
 func (*StoredEvent) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{62}
+	return file_rpc_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *StoredEvent) GetPosition() uint64 {
@@ -6826,7 +6895,7 @@ type DeliveriesRequest struct {
 
 func (x *DeliveriesRequest) Reset() {
 	*x = DeliveriesRequest{}
-	mi := &file_rpc_proto_msgTypes[63]
+	mi := &file_rpc_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6838,7 +6907,7 @@ func (x *DeliveriesRequest) String() string {
 func (*DeliveriesRequest) ProtoMessage() {}
 
 func (x *DeliveriesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[63]
+	mi := &file_rpc_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6851,7 +6920,7 @@ func (x *DeliveriesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeliveriesRequest.ProtoReflect.Descriptor instead.
 func (*DeliveriesRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{63}
+	return file_rpc_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *DeliveriesRequest) GetGroup() uint32 {
@@ -6877,7 +6946,7 @@ type Deliveries struct {
 
 func (x *Deliveries) Reset() {
 	*x = Deliveries{}
-	mi := &file_rpc_proto_msgTypes[64]
+	mi := &file_rpc_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6889,7 +6958,7 @@ func (x *Deliveries) String() string {
 func (*Deliveries) ProtoMessage() {}
 
 func (x *Deliveries) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[64]
+	mi := &file_rpc_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6902,7 +6971,7 @@ func (x *Deliveries) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deliveries.ProtoReflect.Descriptor instead.
 func (*Deliveries) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{64}
+	return file_rpc_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Deliveries) GetAnswer() []byte {
@@ -6923,7 +6992,7 @@ type SealedRequest struct {
 
 func (x *SealedRequest) Reset() {
 	*x = SealedRequest{}
-	mi := &file_rpc_proto_msgTypes[65]
+	mi := &file_rpc_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6935,7 +7004,7 @@ func (x *SealedRequest) String() string {
 func (*SealedRequest) ProtoMessage() {}
 
 func (x *SealedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[65]
+	mi := &file_rpc_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6948,7 +7017,7 @@ func (x *SealedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SealedRequest.ProtoReflect.Descriptor instead.
 func (*SealedRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{65}
+	return file_rpc_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *SealedRequest) GetQuery() []byte {
@@ -6967,7 +7036,7 @@ type Sealed struct {
 
 func (x *Sealed) Reset() {
 	*x = Sealed{}
-	mi := &file_rpc_proto_msgTypes[66]
+	mi := &file_rpc_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6979,7 +7048,7 @@ func (x *Sealed) String() string {
 func (*Sealed) ProtoMessage() {}
 
 func (x *Sealed) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[66]
+	mi := &file_rpc_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6992,7 +7061,7 @@ func (x *Sealed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sealed.ProtoReflect.Descriptor instead.
 func (*Sealed) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{66}
+	return file_rpc_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Sealed) GetAnswer() []byte {
@@ -7014,7 +7083,7 @@ type AuditRequest struct {
 
 func (x *AuditRequest) Reset() {
 	*x = AuditRequest{}
-	mi := &file_rpc_proto_msgTypes[67]
+	mi := &file_rpc_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7026,7 +7095,7 @@ func (x *AuditRequest) String() string {
 func (*AuditRequest) ProtoMessage() {}
 
 func (x *AuditRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[67]
+	mi := &file_rpc_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7039,7 +7108,7 @@ func (x *AuditRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditRequest.ProtoReflect.Descriptor instead.
 func (*AuditRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{67}
+	return file_rpc_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *AuditRequest) GetGroup() uint32 {
@@ -7065,7 +7134,7 @@ type Audit struct {
 
 func (x *Audit) Reset() {
 	*x = Audit{}
-	mi := &file_rpc_proto_msgTypes[68]
+	mi := &file_rpc_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7077,7 +7146,7 @@ func (x *Audit) String() string {
 func (*Audit) ProtoMessage() {}
 
 func (x *Audit) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[68]
+	mi := &file_rpc_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7090,7 +7159,7 @@ func (x *Audit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Audit.ProtoReflect.Descriptor instead.
 func (*Audit) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{68}
+	return file_rpc_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Audit) GetAnswer() []byte {
@@ -7109,7 +7178,7 @@ type HealthRequest struct {
 
 func (x *HealthRequest) Reset() {
 	*x = HealthRequest{}
-	mi := &file_rpc_proto_msgTypes[69]
+	mi := &file_rpc_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7121,7 +7190,7 @@ func (x *HealthRequest) String() string {
 func (*HealthRequest) ProtoMessage() {}
 
 func (x *HealthRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[69]
+	mi := &file_rpc_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7134,7 +7203,7 @@ func (x *HealthRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HealthRequest.ProtoReflect.Descriptor instead.
 func (*HealthRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{69}
+	return file_rpc_proto_rawDescGZIP(), []int{70}
 }
 
 type Health struct {
@@ -7146,7 +7215,7 @@ type Health struct {
 
 func (x *Health) Reset() {
 	*x = Health{}
-	mi := &file_rpc_proto_msgTypes[70]
+	mi := &file_rpc_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7158,7 +7227,7 @@ func (x *Health) String() string {
 func (*Health) ProtoMessage() {}
 
 func (x *Health) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[70]
+	mi := &file_rpc_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7171,7 +7240,7 @@ func (x *Health) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Health.ProtoReflect.Descriptor instead.
 func (*Health) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{70}
+	return file_rpc_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Health) GetReport() []byte {
@@ -7193,7 +7262,7 @@ type ExportRequest struct {
 
 func (x *ExportRequest) Reset() {
 	*x = ExportRequest{}
-	mi := &file_rpc_proto_msgTypes[71]
+	mi := &file_rpc_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7205,7 +7274,7 @@ func (x *ExportRequest) String() string {
 func (*ExportRequest) ProtoMessage() {}
 
 func (x *ExportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[71]
+	mi := &file_rpc_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7218,7 +7287,7 @@ func (x *ExportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportRequest.ProtoReflect.Descriptor instead.
 func (*ExportRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{71}
+	return file_rpc_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *ExportRequest) GetGroup() uint32 {
@@ -7244,7 +7313,7 @@ type Exported struct {
 
 func (x *Exported) Reset() {
 	*x = Exported{}
-	mi := &file_rpc_proto_msgTypes[72]
+	mi := &file_rpc_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7256,7 +7325,7 @@ func (x *Exported) String() string {
 func (*Exported) ProtoMessage() {}
 
 func (x *Exported) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[72]
+	mi := &file_rpc_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7269,7 +7338,7 @@ func (x *Exported) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Exported.ProtoReflect.Descriptor instead.
 func (*Exported) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{72}
+	return file_rpc_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Exported) GetPage() []byte {
@@ -7289,7 +7358,7 @@ type DeleteRequest struct {
 
 func (x *DeleteRequest) Reset() {
 	*x = DeleteRequest{}
-	mi := &file_rpc_proto_msgTypes[73]
+	mi := &file_rpc_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7301,7 +7370,7 @@ func (x *DeleteRequest) String() string {
 func (*DeleteRequest) ProtoMessage() {}
 
 func (x *DeleteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[73]
+	mi := &file_rpc_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7314,7 +7383,7 @@ func (x *DeleteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteRequest.ProtoReflect.Descriptor instead.
 func (*DeleteRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{73}
+	return file_rpc_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *DeleteRequest) GetKey() string {
@@ -7340,7 +7409,7 @@ type Written struct {
 
 func (x *Written) Reset() {
 	*x = Written{}
-	mi := &file_rpc_proto_msgTypes[74]
+	mi := &file_rpc_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7352,7 +7421,7 @@ func (x *Written) String() string {
 func (*Written) ProtoMessage() {}
 
 func (x *Written) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[74]
+	mi := &file_rpc_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7365,7 +7434,7 @@ func (x *Written) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Written.ProtoReflect.Descriptor instead.
 func (*Written) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{74}
+	return file_rpc_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Written) GetRevision() uint64 {
@@ -7384,7 +7453,7 @@ type JoinRequest struct {
 
 func (x *JoinRequest) Reset() {
 	*x = JoinRequest{}
-	mi := &file_rpc_proto_msgTypes[75]
+	mi := &file_rpc_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7396,7 +7465,7 @@ func (x *JoinRequest) String() string {
 func (*JoinRequest) ProtoMessage() {}
 
 func (x *JoinRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[75]
+	mi := &file_rpc_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7409,7 +7478,7 @@ func (x *JoinRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRequest.ProtoReflect.Descriptor instead.
 func (*JoinRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{75}
+	return file_rpc_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *JoinRequest) GetRecord() []byte {
@@ -7428,7 +7497,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_rpc_proto_msgTypes[76]
+	mi := &file_rpc_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7440,7 +7509,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[76]
+	mi := &file_rpc_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7453,7 +7522,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{76}
+	return file_rpc_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Joined) GetAnswer() []byte {
@@ -7472,7 +7541,7 @@ type PromiseRequest struct {
 
 func (x *PromiseRequest) Reset() {
 	*x = PromiseRequest{}
-	mi := &file_rpc_proto_msgTypes[77]
+	mi := &file_rpc_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7484,7 +7553,7 @@ func (x *PromiseRequest) String() string {
 func (*PromiseRequest) ProtoMessage() {}
 
 func (x *PromiseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[77]
+	mi := &file_rpc_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7497,7 +7566,7 @@ func (x *PromiseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PromiseRequest.ProtoReflect.Descriptor instead.
 func (*PromiseRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{77}
+	return file_rpc_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *PromiseRequest) GetPromise() []byte {
@@ -7516,7 +7585,7 @@ type Promised struct {
 
 func (x *Promised) Reset() {
 	*x = Promised{}
-	mi := &file_rpc_proto_msgTypes[78]
+	mi := &file_rpc_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7528,7 +7597,7 @@ func (x *Promised) String() string {
 func (*Promised) ProtoMessage() {}
 
 func (x *Promised) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[78]
+	mi := &file_rpc_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7541,7 +7610,7 @@ func (x *Promised) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Promised.ProtoReflect.Descriptor instead.
 func (*Promised) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{78}
+	return file_rpc_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Promised) GetAnswer() []byte {
@@ -7560,7 +7629,7 @@ type StatusRequest struct {
 
 func (x *StatusRequest) Reset() {
 	*x = StatusRequest{}
-	mi := &file_rpc_proto_msgTypes[79]
+	mi := &file_rpc_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7572,7 +7641,7 @@ func (x *StatusRequest) String() string {
 func (*StatusRequest) ProtoMessage() {}
 
 func (x *StatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[79]
+	mi := &file_rpc_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7585,7 +7654,7 @@ func (x *StatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusRequest.ProtoReflect.Descriptor instead.
 func (*StatusRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{79}
+	return file_rpc_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *StatusRequest) GetGroups() []uint32 {
@@ -7604,7 +7673,7 @@ type Status struct {
 
 func (x *Status) Reset() {
 	*x = Status{}
-	mi := &file_rpc_proto_msgTypes[80]
+	mi := &file_rpc_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7616,7 +7685,7 @@ func (x *Status) String() string {
 func (*Status) ProtoMessage() {}
 
 func (x *Status) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[80]
+	mi := &file_rpc_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7629,7 +7698,7 @@ func (x *Status) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Status.ProtoReflect.Descriptor instead.
 func (*Status) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{80}
+	return file_rpc_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Status) GetGroups() []*GroupStatus {
@@ -7656,7 +7725,7 @@ type GroupStatus struct {
 
 func (x *GroupStatus) Reset() {
 	*x = GroupStatus{}
-	mi := &file_rpc_proto_msgTypes[81]
+	mi := &file_rpc_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7668,7 +7737,7 @@ func (x *GroupStatus) String() string {
 func (*GroupStatus) ProtoMessage() {}
 
 func (x *GroupStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[81]
+	mi := &file_rpc_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7681,7 +7750,7 @@ func (x *GroupStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupStatus.ProtoReflect.Descriptor instead.
 func (*GroupStatus) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{81}
+	return file_rpc_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *GroupStatus) GetGroup() uint32 {
@@ -7760,7 +7829,7 @@ type LogEnd struct {
 
 func (x *LogEnd) Reset() {
 	*x = LogEnd{}
-	mi := &file_rpc_proto_msgTypes[82]
+	mi := &file_rpc_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7772,7 +7841,7 @@ func (x *LogEnd) String() string {
 func (*LogEnd) ProtoMessage() {}
 
 func (x *LogEnd) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[82]
+	mi := &file_rpc_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7785,7 +7854,7 @@ func (x *LogEnd) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LogEnd.ProtoReflect.Descriptor instead.
 func (*LogEnd) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{82}
+	return file_rpc_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *LogEnd) GetTerm() uint64 {
@@ -7825,7 +7894,7 @@ type SnapshotRequest struct {
 
 func (x *SnapshotRequest) Reset() {
 	*x = SnapshotRequest{}
-	mi := &file_rpc_proto_msgTypes[83]
+	mi := &file_rpc_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7837,7 +7906,7 @@ func (x *SnapshotRequest) String() string {
 func (*SnapshotRequest) ProtoMessage() {}
 
 func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[83]
+	mi := &file_rpc_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7850,7 +7919,7 @@ func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{83}
+	return file_rpc_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *SnapshotRequest) GetGroup() uint32 {
@@ -7872,7 +7941,7 @@ type SnapshotPart struct {
 
 func (x *SnapshotPart) Reset() {
 	*x = SnapshotPart{}
-	mi := &file_rpc_proto_msgTypes[84]
+	mi := &file_rpc_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7884,7 +7953,7 @@ func (x *SnapshotPart) String() string {
 func (*SnapshotPart) ProtoMessage() {}
 
 func (x *SnapshotPart) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[84]
+	mi := &file_rpc_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7897,7 +7966,7 @@ func (x *SnapshotPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotPart.ProtoReflect.Descriptor instead.
 func (*SnapshotPart) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{84}
+	return file_rpc_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *SnapshotPart) GetData() []byte {
@@ -7926,7 +7995,7 @@ type CheckRequest struct {
 
 func (x *CheckRequest) Reset() {
 	*x = CheckRequest{}
-	mi := &file_rpc_proto_msgTypes[85]
+	mi := &file_rpc_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7938,7 +8007,7 @@ func (x *CheckRequest) String() string {
 func (*CheckRequest) ProtoMessage() {}
 
 func (x *CheckRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[85]
+	mi := &file_rpc_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7951,7 +8020,7 @@ func (x *CheckRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckRequest.ProtoReflect.Descriptor instead.
 func (*CheckRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{85}
+	return file_rpc_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *CheckRequest) GetGroup() uint32 {
@@ -7977,7 +8046,7 @@ type Checked struct {
 
 func (x *Checked) Reset() {
 	*x = Checked{}
-	mi := &file_rpc_proto_msgTypes[86]
+	mi := &file_rpc_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7989,7 +8058,7 @@ func (x *Checked) String() string {
 func (*Checked) ProtoMessage() {}
 
 func (x *Checked) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[86]
+	mi := &file_rpc_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8002,7 +8071,7 @@ func (x *Checked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Checked.ProtoReflect.Descriptor instead.
 func (*Checked) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{86}
+	return file_rpc_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Checked) GetReport() []byte {
@@ -8022,7 +8091,7 @@ type ReadLeasesRequest struct {
 
 func (x *ReadLeasesRequest) Reset() {
 	*x = ReadLeasesRequest{}
-	mi := &file_rpc_proto_msgTypes[87]
+	mi := &file_rpc_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8034,7 +8103,7 @@ func (x *ReadLeasesRequest) String() string {
 func (*ReadLeasesRequest) ProtoMessage() {}
 
 func (x *ReadLeasesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[87]
+	mi := &file_rpc_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8047,7 +8116,7 @@ func (x *ReadLeasesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLeasesRequest.ProtoReflect.Descriptor instead.
 func (*ReadLeasesRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{87}
+	return file_rpc_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *ReadLeasesRequest) GetWhat() []byte {
@@ -8066,7 +8135,7 @@ type ReadLeases struct {
 
 func (x *ReadLeases) Reset() {
 	*x = ReadLeases{}
-	mi := &file_rpc_proto_msgTypes[88]
+	mi := &file_rpc_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8078,7 +8147,7 @@ func (x *ReadLeases) String() string {
 func (*ReadLeases) ProtoMessage() {}
 
 func (x *ReadLeases) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[88]
+	mi := &file_rpc_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8091,7 +8160,7 @@ func (x *ReadLeases) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLeases.ProtoReflect.Descriptor instead.
 func (*ReadLeases) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{88}
+	return file_rpc_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *ReadLeases) GetAnswer() []byte {
@@ -8111,7 +8180,7 @@ type AgentCancelRequest struct {
 
 func (x *AgentCancelRequest) Reset() {
 	*x = AgentCancelRequest{}
-	mi := &file_rpc_proto_msgTypes[89]
+	mi := &file_rpc_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8123,7 +8192,7 @@ func (x *AgentCancelRequest) String() string {
 func (*AgentCancelRequest) ProtoMessage() {}
 
 func (x *AgentCancelRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[89]
+	mi := &file_rpc_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8136,7 +8205,7 @@ func (x *AgentCancelRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentCancelRequest.ProtoReflect.Descriptor instead.
 func (*AgentCancelRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{89}
+	return file_rpc_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *AgentCancelRequest) GetWhat() []byte {
@@ -8154,7 +8223,7 @@ type AgentCancelled struct {
 
 func (x *AgentCancelled) Reset() {
 	*x = AgentCancelled{}
-	mi := &file_rpc_proto_msgTypes[90]
+	mi := &file_rpc_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8166,7 +8235,7 @@ func (x *AgentCancelled) String() string {
 func (*AgentCancelled) ProtoMessage() {}
 
 func (x *AgentCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[90]
+	mi := &file_rpc_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8179,7 +8248,7 @@ func (x *AgentCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentCancelled.ProtoReflect.Descriptor instead.
 func (*AgentCancelled) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{90}
+	return file_rpc_proto_rawDescGZIP(), []int{91}
 }
 
 // LedShardsRequest asks a node which shards it leads, so that a service can send each request to
@@ -8192,7 +8261,7 @@ type LedShardsRequest struct {
 
 func (x *LedShardsRequest) Reset() {
 	*x = LedShardsRequest{}
-	mi := &file_rpc_proto_msgTypes[91]
+	mi := &file_rpc_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8204,7 +8273,7 @@ func (x *LedShardsRequest) String() string {
 func (*LedShardsRequest) ProtoMessage() {}
 
 func (x *LedShardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[91]
+	mi := &file_rpc_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8217,7 +8286,7 @@ func (x *LedShardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LedShardsRequest.ProtoReflect.Descriptor instead.
 func (*LedShardsRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{91}
+	return file_rpc_proto_rawDescGZIP(), []int{92}
 }
 
 type LedShards struct {
@@ -8230,7 +8299,7 @@ type LedShards struct {
 
 func (x *LedShards) Reset() {
 	*x = LedShards{}
-	mi := &file_rpc_proto_msgTypes[92]
+	mi := &file_rpc_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8242,7 +8311,7 @@ func (x *LedShards) String() string {
 func (*LedShards) ProtoMessage() {}
 
 func (x *LedShards) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[92]
+	mi := &file_rpc_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8255,7 +8324,7 @@ func (x *LedShards) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LedShards.ProtoReflect.Descriptor instead.
 func (*LedShards) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{92}
+	return file_rpc_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *LedShards) GetShards() uint32 {
@@ -8283,7 +8352,7 @@ type ErasureRequest struct {
 
 func (x *ErasureRequest) Reset() {
 	*x = ErasureRequest{}
-	mi := &file_rpc_proto_msgTypes[93]
+	mi := &file_rpc_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8295,7 +8364,7 @@ func (x *ErasureRequest) String() string {
 func (*ErasureRequest) ProtoMessage() {}
 
 func (x *ErasureRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[93]
+	mi := &file_rpc_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8308,7 +8377,7 @@ func (x *ErasureRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ErasureRequest.ProtoReflect.Descriptor instead.
 func (*ErasureRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{93}
+	return file_rpc_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *ErasureRequest) GetGroup() uint32 {
@@ -8334,7 +8403,7 @@ type Erasure struct {
 
 func (x *Erasure) Reset() {
 	*x = Erasure{}
-	mi := &file_rpc_proto_msgTypes[94]
+	mi := &file_rpc_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8346,7 +8415,7 @@ func (x *Erasure) String() string {
 func (*Erasure) ProtoMessage() {}
 
 func (x *Erasure) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[94]
+	mi := &file_rpc_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8359,7 +8428,7 @@ func (x *Erasure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erasure.ProtoReflect.Descriptor instead.
 func (*Erasure) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{94}
+	return file_rpc_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Erasure) GetAnswer() []byte {
@@ -8373,7 +8442,7 @@ var File_rpc_proto protoreflect.FileDescriptor
 
 const file_rpc_proto_rawDesc = "" +
 	"\n" +
-	"\trpc.proto\x12\rgrantd.rpc.v1\x1a\x1fgoogle/protobuf/timestamp.proto\"\xdf\x1d\n" +
+	"\trpc.proto\x12\rgrantd.rpc.v1\x1a\x1fgoogle/protobuf/timestamp.proto\"\x9d\x1e\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x1d\n" +
 	"\n" +
@@ -8430,7 +8499,8 @@ const file_rpc_proto_rawDesc = "" +
 	"\bexchange\x18\xf0\x01 \x01(\v2\x1e.grantd.rpc.v1.ExchangeRequestH\x00R\bexchange\x126\n" +
 	"\x06notice\x18x \x01(\v2\x1c.grantd.rpc.v1.NoticeRequestH\x00R\x06notice\x125\n" +
 	"\vcheck_grant\x18z \x01(\v2\x12.grantd.rpc.v1.RefH\x00R\n" +
-	"checkGrant\x12P\n" +
+	"checkGrant\x12<\n" +
+	"\breplaced\x18{ \x01(\v2\x1e.grantd.rpc.v1.ReplacedRequestH\x00R\breplaced\x12P\n" +
 	"\x13shard_page_of_grant\x18y \x01(\v2\x1f.grantd.rpc.v1.ShardPageRequestH\x00R\x10shardPageOfGrant\x12B\n" +
 	"\n" +
 	"deliveries\x18, \x01(\v2 .grantd.rpc.v1.DeliveriesRequestH\x00R\n" +
@@ -8834,7 +8904,12 @@ const file_rpc_proto_rawDesc = "" +
 	"\x03ref\x18\x01 \x01(\v2\x12.grantd.rpc.v1.RefR\x03ref\x12;\n" +
 	"\voccurred_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\n" +
 	"occurredAt\x12\x16\n" +
-	"\x06reason\x18\x03 \x01(\tR\x06reason\"!\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\"W\n" +
+	"\x0fReplacedRequest\x12$\n" +
+	"\x03ref\x18\x01 \x01(\v2\x12.grantd.rpc.v1.RefR\x03ref\x12\x1e\n" +
+	"\n" +
+	"generation\x18\x02 \x01(\x04R\n" +
+	"generation\"!\n" +
 	"\aNoticed\x12\x16\n" +
 	"\x06result\x18\x01 \x01(\tR\x06result\"\x81\x01\n" +
 	"\vFateRequest\x12$\n" +
@@ -9121,7 +9196,7 @@ func file_rpc_proto_rawDescGZIP() []byte {
 }
 
 var file_rpc_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_rpc_proto_msgTypes = make([]protoimpl.MessageInfo, 110)
+var file_rpc_proto_msgTypes = make([]protoimpl.MessageInfo, 111)
 var file_rpc_proto_goTypes = []any{
 	(Code)(0),                     // 0: grantd.rpc.v1.Code
 	(Fate_State)(0),               // 1: grantd.rpc.v1.Fate.State
@@ -9160,82 +9235,83 @@ var file_rpc_proto_goTypes = []any{
 	(*ShardPageRequest)(nil),      // 34: grantd.rpc.v1.ShardPageRequest
 	(*DescribeRequest)(nil),       // 35: grantd.rpc.v1.DescribeRequest
 	(*NoticeRequest)(nil),         // 36: grantd.rpc.v1.NoticeRequest
-	(*Noticed)(nil),               // 37: grantd.rpc.v1.Noticed
-	(*FateRequest)(nil),           // 38: grantd.rpc.v1.FateRequest
-	(*Fate)(nil),                  // 39: grantd.rpc.v1.Fate
-	(*OfferRequest)(nil),          // 40: grantd.rpc.v1.OfferRequest
-	(*Taken)(nil),                 // 41: grantd.rpc.v1.Taken
-	(*DisconnectRequest)(nil),     // 42: grantd.rpc.v1.DisconnectRequest
-	(*HandoverRequest)(nil),       // 43: grantd.rpc.v1.HandoverRequest
-	(*AdoptRequest)(nil),          // 44: grantd.rpc.v1.AdoptRequest
-	(*RenameRequest)(nil),         // 45: grantd.rpc.v1.RenameRequest
-	(*EditRequest)(nil),           // 46: grantd.rpc.v1.EditRequest
-	(*HoldersRequest)(nil),        // 47: grantd.rpc.v1.HoldersRequest
-	(*Holders)(nil),               // 48: grantd.rpc.v1.Holders
-	(*UsersRequest)(nil),          // 49: grantd.rpc.v1.UsersRequest
-	(*Users)(nil),                 // 50: grantd.rpc.v1.Users
-	(*HandoutRequest)(nil),        // 51: grantd.rpc.v1.HandoutRequest
-	(*LinkEndRequest)(nil),        // 52: grantd.rpc.v1.LinkEndRequest
-	(*ScopeRefusalRequest)(nil),   // 53: grantd.rpc.v1.ScopeRefusalRequest
-	(*CallsRequest)(nil),          // 54: grantd.rpc.v1.CallsRequest
-	(*Calls)(nil),                 // 55: grantd.rpc.v1.Calls
-	(*CallFailure)(nil),           // 56: grantd.rpc.v1.CallFailure
-	(*Unusable)(nil),              // 57: grantd.rpc.v1.Unusable
-	(*Noted)(nil),                 // 58: grantd.rpc.v1.Noted
-	(*PutRequest)(nil),            // 59: grantd.rpc.v1.PutRequest
-	(*TellRequest)(nil),           // 60: grantd.rpc.v1.TellRequest
-	(*Event)(nil),                 // 61: grantd.rpc.v1.Event
-	(*OutboxRequest)(nil),         // 62: grantd.rpc.v1.OutboxRequest
-	(*Outbox)(nil),                // 63: grantd.rpc.v1.Outbox
-	(*StoredEvent)(nil),           // 64: grantd.rpc.v1.StoredEvent
-	(*DeliveriesRequest)(nil),     // 65: grantd.rpc.v1.DeliveriesRequest
-	(*Deliveries)(nil),            // 66: grantd.rpc.v1.Deliveries
-	(*SealedRequest)(nil),         // 67: grantd.rpc.v1.SealedRequest
-	(*Sealed)(nil),                // 68: grantd.rpc.v1.Sealed
-	(*AuditRequest)(nil),          // 69: grantd.rpc.v1.AuditRequest
-	(*Audit)(nil),                 // 70: grantd.rpc.v1.Audit
-	(*HealthRequest)(nil),         // 71: grantd.rpc.v1.HealthRequest
-	(*Health)(nil),                // 72: grantd.rpc.v1.Health
-	(*ExportRequest)(nil),         // 73: grantd.rpc.v1.ExportRequest
-	(*Exported)(nil),              // 74: grantd.rpc.v1.Exported
-	(*DeleteRequest)(nil),         // 75: grantd.rpc.v1.DeleteRequest
-	(*Written)(nil),               // 76: grantd.rpc.v1.Written
-	(*JoinRequest)(nil),           // 77: grantd.rpc.v1.JoinRequest
-	(*Joined)(nil),                // 78: grantd.rpc.v1.Joined
-	(*PromiseRequest)(nil),        // 79: grantd.rpc.v1.PromiseRequest
-	(*Promised)(nil),              // 80: grantd.rpc.v1.Promised
-	(*StatusRequest)(nil),         // 81: grantd.rpc.v1.StatusRequest
-	(*Status)(nil),                // 82: grantd.rpc.v1.Status
-	(*GroupStatus)(nil),           // 83: grantd.rpc.v1.GroupStatus
-	(*LogEnd)(nil),                // 84: grantd.rpc.v1.LogEnd
-	(*SnapshotRequest)(nil),       // 85: grantd.rpc.v1.SnapshotRequest
-	(*SnapshotPart)(nil),          // 86: grantd.rpc.v1.SnapshotPart
-	(*CheckRequest)(nil),          // 87: grantd.rpc.v1.CheckRequest
-	(*Checked)(nil),               // 88: grantd.rpc.v1.Checked
-	(*ReadLeasesRequest)(nil),     // 89: grantd.rpc.v1.ReadLeasesRequest
-	(*ReadLeases)(nil),            // 90: grantd.rpc.v1.ReadLeases
-	(*AgentCancelRequest)(nil),    // 91: grantd.rpc.v1.AgentCancelRequest
-	(*AgentCancelled)(nil),        // 92: grantd.rpc.v1.AgentCancelled
-	(*LedShardsRequest)(nil),      // 93: grantd.rpc.v1.LedShardsRequest
-	(*LedShards)(nil),             // 94: grantd.rpc.v1.LedShards
-	(*ErasureRequest)(nil),        // 95: grantd.rpc.v1.ErasureRequest
-	(*Erasure)(nil),               // 96: grantd.rpc.v1.Erasure
-	nil,                           // 97: grantd.rpc.v1.Token.SecretsEntry
-	nil,                           // 98: grantd.rpc.v1.ImportRequest.VariablesEntry
-	nil,                           // 99: grantd.rpc.v1.ImportRequest.FactsEntry
-	nil,                           // 100: grantd.rpc.v1.ImportRequest.LabelsEntry
-	nil,                           // 101: grantd.rpc.v1.ImportRequest.FurtherSecretsEntry
-	nil,                           // 102: grantd.rpc.v1.ExchangeRequest.LabelsEntry
-	nil,                           // 103: grantd.rpc.v1.ExchangeRequest.VariablesEntry
-	nil,                           // 104: grantd.rpc.v1.Account.VariablesEntry
-	nil,                           // 105: grantd.rpc.v1.Account.FactsEntry
-	nil,                           // 106: grantd.rpc.v1.Account.LabelsEntry
-	nil,                           // 107: grantd.rpc.v1.ListRequest.FactsEntry
-	nil,                           // 108: grantd.rpc.v1.ListRequest.VariablesEntry
-	nil,                           // 109: grantd.rpc.v1.ListRequest.LabelsEntry
-	nil,                           // 110: grantd.rpc.v1.EditRequest.LabelsEntry
-	nil,                           // 111: grantd.rpc.v1.Event.LabelsEntry
-	(*timestamppb.Timestamp)(nil), // 112: google.protobuf.Timestamp
+	(*ReplacedRequest)(nil),       // 37: grantd.rpc.v1.ReplacedRequest
+	(*Noticed)(nil),               // 38: grantd.rpc.v1.Noticed
+	(*FateRequest)(nil),           // 39: grantd.rpc.v1.FateRequest
+	(*Fate)(nil),                  // 40: grantd.rpc.v1.Fate
+	(*OfferRequest)(nil),          // 41: grantd.rpc.v1.OfferRequest
+	(*Taken)(nil),                 // 42: grantd.rpc.v1.Taken
+	(*DisconnectRequest)(nil),     // 43: grantd.rpc.v1.DisconnectRequest
+	(*HandoverRequest)(nil),       // 44: grantd.rpc.v1.HandoverRequest
+	(*AdoptRequest)(nil),          // 45: grantd.rpc.v1.AdoptRequest
+	(*RenameRequest)(nil),         // 46: grantd.rpc.v1.RenameRequest
+	(*EditRequest)(nil),           // 47: grantd.rpc.v1.EditRequest
+	(*HoldersRequest)(nil),        // 48: grantd.rpc.v1.HoldersRequest
+	(*Holders)(nil),               // 49: grantd.rpc.v1.Holders
+	(*UsersRequest)(nil),          // 50: grantd.rpc.v1.UsersRequest
+	(*Users)(nil),                 // 51: grantd.rpc.v1.Users
+	(*HandoutRequest)(nil),        // 52: grantd.rpc.v1.HandoutRequest
+	(*LinkEndRequest)(nil),        // 53: grantd.rpc.v1.LinkEndRequest
+	(*ScopeRefusalRequest)(nil),   // 54: grantd.rpc.v1.ScopeRefusalRequest
+	(*CallsRequest)(nil),          // 55: grantd.rpc.v1.CallsRequest
+	(*Calls)(nil),                 // 56: grantd.rpc.v1.Calls
+	(*CallFailure)(nil),           // 57: grantd.rpc.v1.CallFailure
+	(*Unusable)(nil),              // 58: grantd.rpc.v1.Unusable
+	(*Noted)(nil),                 // 59: grantd.rpc.v1.Noted
+	(*PutRequest)(nil),            // 60: grantd.rpc.v1.PutRequest
+	(*TellRequest)(nil),           // 61: grantd.rpc.v1.TellRequest
+	(*Event)(nil),                 // 62: grantd.rpc.v1.Event
+	(*OutboxRequest)(nil),         // 63: grantd.rpc.v1.OutboxRequest
+	(*Outbox)(nil),                // 64: grantd.rpc.v1.Outbox
+	(*StoredEvent)(nil),           // 65: grantd.rpc.v1.StoredEvent
+	(*DeliveriesRequest)(nil),     // 66: grantd.rpc.v1.DeliveriesRequest
+	(*Deliveries)(nil),            // 67: grantd.rpc.v1.Deliveries
+	(*SealedRequest)(nil),         // 68: grantd.rpc.v1.SealedRequest
+	(*Sealed)(nil),                // 69: grantd.rpc.v1.Sealed
+	(*AuditRequest)(nil),          // 70: grantd.rpc.v1.AuditRequest
+	(*Audit)(nil),                 // 71: grantd.rpc.v1.Audit
+	(*HealthRequest)(nil),         // 72: grantd.rpc.v1.HealthRequest
+	(*Health)(nil),                // 73: grantd.rpc.v1.Health
+	(*ExportRequest)(nil),         // 74: grantd.rpc.v1.ExportRequest
+	(*Exported)(nil),              // 75: grantd.rpc.v1.Exported
+	(*DeleteRequest)(nil),         // 76: grantd.rpc.v1.DeleteRequest
+	(*Written)(nil),               // 77: grantd.rpc.v1.Written
+	(*JoinRequest)(nil),           // 78: grantd.rpc.v1.JoinRequest
+	(*Joined)(nil),                // 79: grantd.rpc.v1.Joined
+	(*PromiseRequest)(nil),        // 80: grantd.rpc.v1.PromiseRequest
+	(*Promised)(nil),              // 81: grantd.rpc.v1.Promised
+	(*StatusRequest)(nil),         // 82: grantd.rpc.v1.StatusRequest
+	(*Status)(nil),                // 83: grantd.rpc.v1.Status
+	(*GroupStatus)(nil),           // 84: grantd.rpc.v1.GroupStatus
+	(*LogEnd)(nil),                // 85: grantd.rpc.v1.LogEnd
+	(*SnapshotRequest)(nil),       // 86: grantd.rpc.v1.SnapshotRequest
+	(*SnapshotPart)(nil),          // 87: grantd.rpc.v1.SnapshotPart
+	(*CheckRequest)(nil),          // 88: grantd.rpc.v1.CheckRequest
+	(*Checked)(nil),               // 89: grantd.rpc.v1.Checked
+	(*ReadLeasesRequest)(nil),     // 90: grantd.rpc.v1.ReadLeasesRequest
+	(*ReadLeases)(nil),            // 91: grantd.rpc.v1.ReadLeases
+	(*AgentCancelRequest)(nil),    // 92: grantd.rpc.v1.AgentCancelRequest
+	(*AgentCancelled)(nil),        // 93: grantd.rpc.v1.AgentCancelled
+	(*LedShardsRequest)(nil),      // 94: grantd.rpc.v1.LedShardsRequest
+	(*LedShards)(nil),             // 95: grantd.rpc.v1.LedShards
+	(*ErasureRequest)(nil),        // 96: grantd.rpc.v1.ErasureRequest
+	(*Erasure)(nil),               // 97: grantd.rpc.v1.Erasure
+	nil,                           // 98: grantd.rpc.v1.Token.SecretsEntry
+	nil,                           // 99: grantd.rpc.v1.ImportRequest.VariablesEntry
+	nil,                           // 100: grantd.rpc.v1.ImportRequest.FactsEntry
+	nil,                           // 101: grantd.rpc.v1.ImportRequest.LabelsEntry
+	nil,                           // 102: grantd.rpc.v1.ImportRequest.FurtherSecretsEntry
+	nil,                           // 103: grantd.rpc.v1.ExchangeRequest.LabelsEntry
+	nil,                           // 104: grantd.rpc.v1.ExchangeRequest.VariablesEntry
+	nil,                           // 105: grantd.rpc.v1.Account.VariablesEntry
+	nil,                           // 106: grantd.rpc.v1.Account.FactsEntry
+	nil,                           // 107: grantd.rpc.v1.Account.LabelsEntry
+	nil,                           // 108: grantd.rpc.v1.ListRequest.FactsEntry
+	nil,                           // 109: grantd.rpc.v1.ListRequest.VariablesEntry
+	nil,                           // 110: grantd.rpc.v1.ListRequest.LabelsEntry
+	nil,                           // 111: grantd.rpc.v1.EditRequest.LabelsEntry
+	nil,                           // 112: grantd.rpc.v1.Event.LabelsEntry
+	(*timestamppb.Timestamp)(nil), // 113: google.protobuf.Timestamp
 }
 var file_rpc_proto_depIdxs = []int32{
 	4,   // 0: grantd.rpc.v1.Request.hello:type_name -> grantd.rpc.v1.ClientHello
@@ -9248,197 +9324,199 @@ var file_rpc_proto_depIdxs = []int32{
 	13,  // 7: grantd.rpc.v1.Request.account:type_name -> grantd.rpc.v1.Ref
 	29,  // 8: grantd.rpc.v1.Request.history:type_name -> grantd.rpc.v1.HistoryRequest
 	32,  // 9: grantd.rpc.v1.Request.list:type_name -> grantd.rpc.v1.ListRequest
-	42,  // 10: grantd.rpc.v1.Request.disconnect_as:type_name -> grantd.rpc.v1.DisconnectRequest
+	43,  // 10: grantd.rpc.v1.Request.disconnect_as:type_name -> grantd.rpc.v1.DisconnectRequest
 	15,  // 11: grantd.rpc.v1.Request.narrow_token:type_name -> grantd.rpc.v1.NarrowTokenRequest
-	93,  // 12: grantd.rpc.v1.Request.led_shards:type_name -> grantd.rpc.v1.LedShardsRequest
+	94,  // 12: grantd.rpc.v1.Request.led_shards:type_name -> grantd.rpc.v1.LedShardsRequest
 	34,  // 13: grantd.rpc.v1.Request.shard_page:type_name -> grantd.rpc.v1.ShardPageRequest
 	14,  // 14: grantd.rpc.v1.Request.replica_token:type_name -> grantd.rpc.v1.TokenRequest
-	38,  // 15: grantd.rpc.v1.Request.fate:type_name -> grantd.rpc.v1.FateRequest
-	40,  // 16: grantd.rpc.v1.Request.offer:type_name -> grantd.rpc.v1.OfferRequest
-	59,  // 17: grantd.rpc.v1.Request.kv_put:type_name -> grantd.rpc.v1.PutRequest
-	75,  // 18: grantd.rpc.v1.Request.kv_delete:type_name -> grantd.rpc.v1.DeleteRequest
-	77,  // 19: grantd.rpc.v1.Request.join:type_name -> grantd.rpc.v1.JoinRequest
-	79,  // 20: grantd.rpc.v1.Request.promise:type_name -> grantd.rpc.v1.PromiseRequest
-	79,  // 21: grantd.rpc.v1.Request.release:type_name -> grantd.rpc.v1.PromiseRequest
-	81,  // 22: grantd.rpc.v1.Request.status:type_name -> grantd.rpc.v1.StatusRequest
-	60,  // 23: grantd.rpc.v1.Request.kv_tell:type_name -> grantd.rpc.v1.TellRequest
-	62,  // 24: grantd.rpc.v1.Request.outbox:type_name -> grantd.rpc.v1.OutboxRequest
-	51,  // 25: grantd.rpc.v1.Request.handout:type_name -> grantd.rpc.v1.HandoutRequest
-	47,  // 26: grantd.rpc.v1.Request.holders:type_name -> grantd.rpc.v1.HoldersRequest
-	49,  // 27: grantd.rpc.v1.Request.users:type_name -> grantd.rpc.v1.UsersRequest
-	52,  // 28: grantd.rpc.v1.Request.link_end:type_name -> grantd.rpc.v1.LinkEndRequest
-	53,  // 29: grantd.rpc.v1.Request.scope_refusal:type_name -> grantd.rpc.v1.ScopeRefusalRequest
-	54,  // 30: grantd.rpc.v1.Request.calls:type_name -> grantd.rpc.v1.CallsRequest
+	39,  // 15: grantd.rpc.v1.Request.fate:type_name -> grantd.rpc.v1.FateRequest
+	41,  // 16: grantd.rpc.v1.Request.offer:type_name -> grantd.rpc.v1.OfferRequest
+	60,  // 17: grantd.rpc.v1.Request.kv_put:type_name -> grantd.rpc.v1.PutRequest
+	76,  // 18: grantd.rpc.v1.Request.kv_delete:type_name -> grantd.rpc.v1.DeleteRequest
+	78,  // 19: grantd.rpc.v1.Request.join:type_name -> grantd.rpc.v1.JoinRequest
+	80,  // 20: grantd.rpc.v1.Request.promise:type_name -> grantd.rpc.v1.PromiseRequest
+	80,  // 21: grantd.rpc.v1.Request.release:type_name -> grantd.rpc.v1.PromiseRequest
+	82,  // 22: grantd.rpc.v1.Request.status:type_name -> grantd.rpc.v1.StatusRequest
+	61,  // 23: grantd.rpc.v1.Request.kv_tell:type_name -> grantd.rpc.v1.TellRequest
+	63,  // 24: grantd.rpc.v1.Request.outbox:type_name -> grantd.rpc.v1.OutboxRequest
+	52,  // 25: grantd.rpc.v1.Request.handout:type_name -> grantd.rpc.v1.HandoutRequest
+	48,  // 26: grantd.rpc.v1.Request.holders:type_name -> grantd.rpc.v1.HoldersRequest
+	50,  // 27: grantd.rpc.v1.Request.users:type_name -> grantd.rpc.v1.UsersRequest
+	53,  // 28: grantd.rpc.v1.Request.link_end:type_name -> grantd.rpc.v1.LinkEndRequest
+	54,  // 29: grantd.rpc.v1.Request.scope_refusal:type_name -> grantd.rpc.v1.ScopeRefusalRequest
+	55,  // 30: grantd.rpc.v1.Request.calls:type_name -> grantd.rpc.v1.CallsRequest
 	13,  // 31: grantd.rpc.v1.Request.remove:type_name -> grantd.rpc.v1.Ref
 	23,  // 32: grantd.rpc.v1.Request.import_newer:type_name -> grantd.rpc.v1.ImportNewerRequest
 	20,  // 33: grantd.rpc.v1.Request.import_observed:type_name -> grantd.rpc.v1.ImportRequest
 	23,  // 34: grantd.rpc.v1.Request.import_newer_observed:type_name -> grantd.rpc.v1.ImportNewerRequest
-	44,  // 35: grantd.rpc.v1.Request.adopt:type_name -> grantd.rpc.v1.AdoptRequest
+	45,  // 35: grantd.rpc.v1.Request.adopt:type_name -> grantd.rpc.v1.AdoptRequest
 	13,  // 36: grantd.rpc.v1.Request.hand_back:type_name -> grantd.rpc.v1.Ref
-	45,  // 37: grantd.rpc.v1.Request.rename:type_name -> grantd.rpc.v1.RenameRequest
-	46,  // 38: grantd.rpc.v1.Request.edit:type_name -> grantd.rpc.v1.EditRequest
+	46,  // 37: grantd.rpc.v1.Request.rename:type_name -> grantd.rpc.v1.RenameRequest
+	47,  // 38: grantd.rpc.v1.Request.edit:type_name -> grantd.rpc.v1.EditRequest
 	20,  // 39: grantd.rpc.v1.Request.discard:type_name -> grantd.rpc.v1.ImportRequest
 	21,  // 40: grantd.rpc.v1.Request.exchange:type_name -> grantd.rpc.v1.ExchangeRequest
 	36,  // 41: grantd.rpc.v1.Request.notice:type_name -> grantd.rpc.v1.NoticeRequest
 	13,  // 42: grantd.rpc.v1.Request.check_grant:type_name -> grantd.rpc.v1.Ref
-	34,  // 43: grantd.rpc.v1.Request.shard_page_of_grant:type_name -> grantd.rpc.v1.ShardPageRequest
-	65,  // 44: grantd.rpc.v1.Request.deliveries:type_name -> grantd.rpc.v1.DeliveriesRequest
-	65,  // 45: grantd.rpc.v1.Request.replay:type_name -> grantd.rpc.v1.DeliveriesRequest
-	67,  // 46: grantd.rpc.v1.Request.sealed:type_name -> grantd.rpc.v1.SealedRequest
-	69,  // 47: grantd.rpc.v1.Request.audit_append:type_name -> grantd.rpc.v1.AuditRequest
-	69,  // 48: grantd.rpc.v1.Request.audit_read:type_name -> grantd.rpc.v1.AuditRequest
-	71,  // 49: grantd.rpc.v1.Request.health:type_name -> grantd.rpc.v1.HealthRequest
-	73,  // 50: grantd.rpc.v1.Request.export:type_name -> grantd.rpc.v1.ExportRequest
-	87,  // 51: grantd.rpc.v1.Request.check:type_name -> grantd.rpc.v1.CheckRequest
-	43,  // 52: grantd.rpc.v1.Request.handover:type_name -> grantd.rpc.v1.HandoverRequest
-	13,  // 53: grantd.rpc.v1.Request.check_credential:type_name -> grantd.rpc.v1.Ref
-	35,  // 54: grantd.rpc.v1.Request.describe:type_name -> grantd.rpc.v1.DescribeRequest
-	13,  // 55: grantd.rpc.v1.Request.retry:type_name -> grantd.rpc.v1.Ref
-	89,  // 56: grantd.rpc.v1.Request.read_leases:type_name -> grantd.rpc.v1.ReadLeasesRequest
-	91,  // 57: grantd.rpc.v1.Request.agent_cancel:type_name -> grantd.rpc.v1.AgentCancelRequest
-	95,  // 58: grantd.rpc.v1.Request.erase:type_name -> grantd.rpc.v1.ErasureRequest
-	95,  // 59: grantd.rpc.v1.Request.revoking_users:type_name -> grantd.rpc.v1.ErasureRequest
-	73,  // 60: grantd.rpc.v1.Request.organisation_users:type_name -> grantd.rpc.v1.ExportRequest
-	5,   // 61: grantd.rpc.v1.Response.hello:type_name -> grantd.rpc.v1.ServerHello
-	9,   // 62: grantd.rpc.v1.Response.go_away:type_name -> grantd.rpc.v1.GoAway
-	8,   // 63: grantd.rpc.v1.Response.pong:type_name -> grantd.rpc.v1.Pong
-	10,  // 64: grantd.rpc.v1.Response.error:type_name -> grantd.rpc.v1.Error
-	17,  // 65: grantd.rpc.v1.Response.token:type_name -> grantd.rpc.v1.Token
-	25,  // 66: grantd.rpc.v1.Response.account:type_name -> grantd.rpc.v1.Account
-	24,  // 67: grantd.rpc.v1.Response.imported:type_name -> grantd.rpc.v1.Imported
-	30,  // 68: grantd.rpc.v1.Response.history:type_name -> grantd.rpc.v1.History
-	33,  // 69: grantd.rpc.v1.Response.page:type_name -> grantd.rpc.v1.Page
-	39,  // 70: grantd.rpc.v1.Response.fate:type_name -> grantd.rpc.v1.Fate
-	41,  // 71: grantd.rpc.v1.Response.taken:type_name -> grantd.rpc.v1.Taken
-	76,  // 72: grantd.rpc.v1.Response.written:type_name -> grantd.rpc.v1.Written
-	78,  // 73: grantd.rpc.v1.Response.joined:type_name -> grantd.rpc.v1.Joined
-	80,  // 74: grantd.rpc.v1.Response.promised:type_name -> grantd.rpc.v1.Promised
-	82,  // 75: grantd.rpc.v1.Response.status:type_name -> grantd.rpc.v1.Status
-	63,  // 76: grantd.rpc.v1.Response.outbox:type_name -> grantd.rpc.v1.Outbox
-	58,  // 77: grantd.rpc.v1.Response.noted:type_name -> grantd.rpc.v1.Noted
-	48,  // 78: grantd.rpc.v1.Response.holders:type_name -> grantd.rpc.v1.Holders
-	50,  // 79: grantd.rpc.v1.Response.users:type_name -> grantd.rpc.v1.Users
-	66,  // 80: grantd.rpc.v1.Response.deliveries:type_name -> grantd.rpc.v1.Deliveries
-	68,  // 81: grantd.rpc.v1.Response.sealed:type_name -> grantd.rpc.v1.Sealed
-	70,  // 82: grantd.rpc.v1.Response.audit:type_name -> grantd.rpc.v1.Audit
-	72,  // 83: grantd.rpc.v1.Response.health:type_name -> grantd.rpc.v1.Health
-	74,  // 84: grantd.rpc.v1.Response.exported:type_name -> grantd.rpc.v1.Exported
-	88,  // 85: grantd.rpc.v1.Response.checked:type_name -> grantd.rpc.v1.Checked
-	22,  // 86: grantd.rpc.v1.Response.exchanged:type_name -> grantd.rpc.v1.Exchanged
-	37,  // 87: grantd.rpc.v1.Response.noticed:type_name -> grantd.rpc.v1.Noticed
-	90,  // 88: grantd.rpc.v1.Response.read_leases:type_name -> grantd.rpc.v1.ReadLeases
-	92,  // 89: grantd.rpc.v1.Response.agent_cancelled:type_name -> grantd.rpc.v1.AgentCancelled
-	96,  // 90: grantd.rpc.v1.Response.erasure:type_name -> grantd.rpc.v1.Erasure
-	94,  // 91: grantd.rpc.v1.Response.led_shards:type_name -> grantd.rpc.v1.LedShards
-	0,   // 92: grantd.rpc.v1.Error.code:type_name -> grantd.rpc.v1.Code
-	12,  // 93: grantd.rpc.v1.Error.unavailable:type_name -> grantd.rpc.v1.Unavailable
-	0,   // 94: grantd.rpc.v1.Error.exact:type_name -> grantd.rpc.v1.Code
-	11,  // 95: grantd.rpc.v1.Error.narrow_refusal:type_name -> grantd.rpc.v1.NarrowRefusal
-	13,  // 96: grantd.rpc.v1.TokenRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 97: grantd.rpc.v1.NarrowTokenRequest.ref:type_name -> grantd.rpc.v1.Ref
-	16,  // 98: grantd.rpc.v1.NarrowTokenRequest.narrowing:type_name -> grantd.rpc.v1.Narrowing
-	112, // 99: grantd.rpc.v1.Token.expires_at:type_name -> google.protobuf.Timestamp
-	18,  // 100: grantd.rpc.v1.Token.api_errors:type_name -> grantd.rpc.v1.APIErrors
-	112, // 101: grantd.rpc.v1.Token.replaces_at:type_name -> google.protobuf.Timestamp
-	16,  // 102: grantd.rpc.v1.Token.narrowing:type_name -> grantd.rpc.v1.Narrowing
-	97,  // 103: grantd.rpc.v1.Token.secrets:type_name -> grantd.rpc.v1.Token.SecretsEntry
-	112, // 104: grantd.rpc.v1.Token.account_changed_at:type_name -> google.protobuf.Timestamp
-	13,  // 105: grantd.rpc.v1.RefreshRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 106: grantd.rpc.v1.ImportRequest.ref:type_name -> grantd.rpc.v1.Ref
-	112, // 107: grantd.rpc.v1.ImportRequest.expires_at:type_name -> google.protobuf.Timestamp
-	98,  // 108: grantd.rpc.v1.ImportRequest.variables:type_name -> grantd.rpc.v1.ImportRequest.VariablesEntry
-	99,  // 109: grantd.rpc.v1.ImportRequest.facts:type_name -> grantd.rpc.v1.ImportRequest.FactsEntry
-	112, // 110: grantd.rpc.v1.ImportRequest.refresh_expires_at:type_name -> google.protobuf.Timestamp
-	100, // 111: grantd.rpc.v1.ImportRequest.labels:type_name -> grantd.rpc.v1.ImportRequest.LabelsEntry
-	101, // 112: grantd.rpc.v1.ImportRequest.further_secrets:type_name -> grantd.rpc.v1.ImportRequest.FurtherSecretsEntry
-	13,  // 113: grantd.rpc.v1.ExchangeRequest.ref:type_name -> grantd.rpc.v1.Ref
-	102, // 114: grantd.rpc.v1.ExchangeRequest.labels:type_name -> grantd.rpc.v1.ExchangeRequest.LabelsEntry
-	103, // 115: grantd.rpc.v1.ExchangeRequest.variables:type_name -> grantd.rpc.v1.ExchangeRequest.VariablesEntry
-	25,  // 116: grantd.rpc.v1.Exchanged.account:type_name -> grantd.rpc.v1.Account
-	20,  // 117: grantd.rpc.v1.ImportNewerRequest.import:type_name -> grantd.rpc.v1.ImportRequest
-	25,  // 118: grantd.rpc.v1.Imported.account:type_name -> grantd.rpc.v1.Account
-	13,  // 119: grantd.rpc.v1.Account.ref:type_name -> grantd.rpc.v1.Ref
-	112, // 120: grantd.rpc.v1.Account.expires_at:type_name -> google.protobuf.Timestamp
-	112, // 121: grantd.rpc.v1.Account.refresh_expires_at:type_name -> google.protobuf.Timestamp
-	112, // 122: grantd.rpc.v1.Account.next_refresh_at:type_name -> google.protobuf.Timestamp
-	112, // 123: grantd.rpc.v1.Account.last_refresh_at:type_name -> google.protobuf.Timestamp
-	112, // 124: grantd.rpc.v1.Account.created_at:type_name -> google.protobuf.Timestamp
-	112, // 125: grantd.rpc.v1.Account.updated_at:type_name -> google.protobuf.Timestamp
-	104, // 126: grantd.rpc.v1.Account.variables:type_name -> grantd.rpc.v1.Account.VariablesEntry
-	105, // 127: grantd.rpc.v1.Account.facts:type_name -> grantd.rpc.v1.Account.FactsEntry
-	112, // 128: grantd.rpc.v1.Account.adopted_at:type_name -> google.protobuf.Timestamp
-	112, // 129: grantd.rpc.v1.Account.logins:type_name -> google.protobuf.Timestamp
-	112, // 130: grantd.rpc.v1.Account.credential_expires_at:type_name -> google.protobuf.Timestamp
-	106, // 131: grantd.rpc.v1.Account.labels:type_name -> grantd.rpc.v1.Account.LabelsEntry
-	112, // 132: grantd.rpc.v1.Account.handed_back_at:type_name -> google.protobuf.Timestamp
-	112, // 133: grantd.rpc.v1.Account.handover_since:type_name -> google.protobuf.Timestamp
-	112, // 134: grantd.rpc.v1.Account.checked_at:type_name -> google.protobuf.Timestamp
-	112, // 135: grantd.rpc.v1.Account.refused_since:type_name -> google.protobuf.Timestamp
-	28,  // 136: grantd.rpc.v1.Account.wait:type_name -> grantd.rpc.v1.Wait
-	112, // 137: grantd.rpc.v1.Account.retry_at:type_name -> google.protobuf.Timestamp
-	112, // 138: grantd.rpc.v1.Account.retries_since:type_name -> google.protobuf.Timestamp
-	55,  // 139: grantd.rpc.v1.Account.calls:type_name -> grantd.rpc.v1.Calls
-	26,  // 140: grantd.rpc.v1.Account.holder:type_name -> grantd.rpc.v1.Holder
-	27,  // 141: grantd.rpc.v1.Account.organisations:type_name -> grantd.rpc.v1.Organisation
-	57,  // 142: grantd.rpc.v1.Account.unusable:type_name -> grantd.rpc.v1.Unusable
-	112, // 143: grantd.rpc.v1.Account.refusal_believed_at:type_name -> google.protobuf.Timestamp
-	112, // 144: grantd.rpc.v1.Wait.until:type_name -> google.protobuf.Timestamp
-	13,  // 145: grantd.rpc.v1.HistoryRequest.ref:type_name -> grantd.rpc.v1.Ref
-	31,  // 146: grantd.rpc.v1.History.lines:type_name -> grantd.rpc.v1.Line
-	112, // 147: grantd.rpc.v1.Line.at:type_name -> google.protobuf.Timestamp
-	13,  // 148: grantd.rpc.v1.ListRequest.after:type_name -> grantd.rpc.v1.Ref
-	107, // 149: grantd.rpc.v1.ListRequest.facts:type_name -> grantd.rpc.v1.ListRequest.FactsEntry
-	108, // 150: grantd.rpc.v1.ListRequest.variables:type_name -> grantd.rpc.v1.ListRequest.VariablesEntry
-	109, // 151: grantd.rpc.v1.ListRequest.labels:type_name -> grantd.rpc.v1.ListRequest.LabelsEntry
-	25,  // 152: grantd.rpc.v1.Page.accounts:type_name -> grantd.rpc.v1.Account
-	13,  // 153: grantd.rpc.v1.Page.next:type_name -> grantd.rpc.v1.Ref
-	32,  // 154: grantd.rpc.v1.ShardPageRequest.list:type_name -> grantd.rpc.v1.ListRequest
-	13,  // 155: grantd.rpc.v1.DescribeRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 156: grantd.rpc.v1.NoticeRequest.ref:type_name -> grantd.rpc.v1.Ref
-	112, // 157: grantd.rpc.v1.NoticeRequest.occurred_at:type_name -> google.protobuf.Timestamp
-	13,  // 158: grantd.rpc.v1.FateRequest.ref:type_name -> grantd.rpc.v1.Ref
-	1,   // 159: grantd.rpc.v1.Fate.state:type_name -> grantd.rpc.v1.Fate.State
-	13,  // 160: grantd.rpc.v1.OfferRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 161: grantd.rpc.v1.DisconnectRequest.ref:type_name -> grantd.rpc.v1.Ref
-	112, // 162: grantd.rpc.v1.DisconnectRequest.unless_connected_since:type_name -> google.protobuf.Timestamp
-	13,  // 163: grantd.rpc.v1.HandoverRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 164: grantd.rpc.v1.AdoptRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 165: grantd.rpc.v1.RenameRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 166: grantd.rpc.v1.EditRequest.ref:type_name -> grantd.rpc.v1.Ref
-	110, // 167: grantd.rpc.v1.EditRequest.labels:type_name -> grantd.rpc.v1.EditRequest.LabelsEntry
-	13,  // 168: grantd.rpc.v1.HoldersRequest.but:type_name -> grantd.rpc.v1.Ref
-	13,  // 169: grantd.rpc.v1.HandoutRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 170: grantd.rpc.v1.LinkEndRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 171: grantd.rpc.v1.ScopeRefusalRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 172: grantd.rpc.v1.CallsRequest.ref:type_name -> grantd.rpc.v1.Ref
-	55,  // 173: grantd.rpc.v1.CallsRequest.calls:type_name -> grantd.rpc.v1.Calls
-	56,  // 174: grantd.rpc.v1.Calls.failures:type_name -> grantd.rpc.v1.CallFailure
-	112, // 175: grantd.rpc.v1.Calls.failing_since:type_name -> google.protobuf.Timestamp
-	112, // 176: grantd.rpc.v1.Calls.since:type_name -> google.protobuf.Timestamp
-	112, // 177: grantd.rpc.v1.Calls.succeeded_at:type_name -> google.protobuf.Timestamp
-	112, // 178: grantd.rpc.v1.CallFailure.first_at:type_name -> google.protobuf.Timestamp
-	112, // 179: grantd.rpc.v1.CallFailure.last_at:type_name -> google.protobuf.Timestamp
-	112, // 180: grantd.rpc.v1.CallFailure.ended_at:type_name -> google.protobuf.Timestamp
-	112, // 181: grantd.rpc.v1.Unusable.since:type_name -> google.protobuf.Timestamp
-	59,  // 182: grantd.rpc.v1.TellRequest.put:type_name -> grantd.rpc.v1.PutRequest
-	61,  // 183: grantd.rpc.v1.TellRequest.events:type_name -> grantd.rpc.v1.Event
-	13,  // 184: grantd.rpc.v1.Event.ref:type_name -> grantd.rpc.v1.Ref
-	112, // 185: grantd.rpc.v1.Event.at:type_name -> google.protobuf.Timestamp
-	111, // 186: grantd.rpc.v1.Event.labels:type_name -> grantd.rpc.v1.Event.LabelsEntry
-	64,  // 187: grantd.rpc.v1.Outbox.events:type_name -> grantd.rpc.v1.StoredEvent
-	61,  // 188: grantd.rpc.v1.StoredEvent.event:type_name -> grantd.rpc.v1.Event
-	83,  // 189: grantd.rpc.v1.Status.groups:type_name -> grantd.rpc.v1.GroupStatus
-	84,  // 190: grantd.rpc.v1.GroupStatus.end:type_name -> grantd.rpc.v1.LogEnd
-	10,  // 191: grantd.rpc.v1.SnapshotPart.error:type_name -> grantd.rpc.v1.Error
-	2,   // 192: grantd.rpc.v1.Actors.Exchange:input_type -> grantd.rpc.v1.Request
-	85,  // 193: grantd.rpc.v1.Actors.Snapshot:input_type -> grantd.rpc.v1.SnapshotRequest
-	3,   // 194: grantd.rpc.v1.Actors.Exchange:output_type -> grantd.rpc.v1.Response
-	86,  // 195: grantd.rpc.v1.Actors.Snapshot:output_type -> grantd.rpc.v1.SnapshotPart
-	194, // [194:196] is the sub-list for method output_type
-	192, // [192:194] is the sub-list for method input_type
-	192, // [192:192] is the sub-list for extension type_name
-	192, // [192:192] is the sub-list for extension extendee
-	0,   // [0:192] is the sub-list for field type_name
+	37,  // 43: grantd.rpc.v1.Request.replaced:type_name -> grantd.rpc.v1.ReplacedRequest
+	34,  // 44: grantd.rpc.v1.Request.shard_page_of_grant:type_name -> grantd.rpc.v1.ShardPageRequest
+	66,  // 45: grantd.rpc.v1.Request.deliveries:type_name -> grantd.rpc.v1.DeliveriesRequest
+	66,  // 46: grantd.rpc.v1.Request.replay:type_name -> grantd.rpc.v1.DeliveriesRequest
+	68,  // 47: grantd.rpc.v1.Request.sealed:type_name -> grantd.rpc.v1.SealedRequest
+	70,  // 48: grantd.rpc.v1.Request.audit_append:type_name -> grantd.rpc.v1.AuditRequest
+	70,  // 49: grantd.rpc.v1.Request.audit_read:type_name -> grantd.rpc.v1.AuditRequest
+	72,  // 50: grantd.rpc.v1.Request.health:type_name -> grantd.rpc.v1.HealthRequest
+	74,  // 51: grantd.rpc.v1.Request.export:type_name -> grantd.rpc.v1.ExportRequest
+	88,  // 52: grantd.rpc.v1.Request.check:type_name -> grantd.rpc.v1.CheckRequest
+	44,  // 53: grantd.rpc.v1.Request.handover:type_name -> grantd.rpc.v1.HandoverRequest
+	13,  // 54: grantd.rpc.v1.Request.check_credential:type_name -> grantd.rpc.v1.Ref
+	35,  // 55: grantd.rpc.v1.Request.describe:type_name -> grantd.rpc.v1.DescribeRequest
+	13,  // 56: grantd.rpc.v1.Request.retry:type_name -> grantd.rpc.v1.Ref
+	90,  // 57: grantd.rpc.v1.Request.read_leases:type_name -> grantd.rpc.v1.ReadLeasesRequest
+	92,  // 58: grantd.rpc.v1.Request.agent_cancel:type_name -> grantd.rpc.v1.AgentCancelRequest
+	96,  // 59: grantd.rpc.v1.Request.erase:type_name -> grantd.rpc.v1.ErasureRequest
+	96,  // 60: grantd.rpc.v1.Request.revoking_users:type_name -> grantd.rpc.v1.ErasureRequest
+	74,  // 61: grantd.rpc.v1.Request.organisation_users:type_name -> grantd.rpc.v1.ExportRequest
+	5,   // 62: grantd.rpc.v1.Response.hello:type_name -> grantd.rpc.v1.ServerHello
+	9,   // 63: grantd.rpc.v1.Response.go_away:type_name -> grantd.rpc.v1.GoAway
+	8,   // 64: grantd.rpc.v1.Response.pong:type_name -> grantd.rpc.v1.Pong
+	10,  // 65: grantd.rpc.v1.Response.error:type_name -> grantd.rpc.v1.Error
+	17,  // 66: grantd.rpc.v1.Response.token:type_name -> grantd.rpc.v1.Token
+	25,  // 67: grantd.rpc.v1.Response.account:type_name -> grantd.rpc.v1.Account
+	24,  // 68: grantd.rpc.v1.Response.imported:type_name -> grantd.rpc.v1.Imported
+	30,  // 69: grantd.rpc.v1.Response.history:type_name -> grantd.rpc.v1.History
+	33,  // 70: grantd.rpc.v1.Response.page:type_name -> grantd.rpc.v1.Page
+	40,  // 71: grantd.rpc.v1.Response.fate:type_name -> grantd.rpc.v1.Fate
+	42,  // 72: grantd.rpc.v1.Response.taken:type_name -> grantd.rpc.v1.Taken
+	77,  // 73: grantd.rpc.v1.Response.written:type_name -> grantd.rpc.v1.Written
+	79,  // 74: grantd.rpc.v1.Response.joined:type_name -> grantd.rpc.v1.Joined
+	81,  // 75: grantd.rpc.v1.Response.promised:type_name -> grantd.rpc.v1.Promised
+	83,  // 76: grantd.rpc.v1.Response.status:type_name -> grantd.rpc.v1.Status
+	64,  // 77: grantd.rpc.v1.Response.outbox:type_name -> grantd.rpc.v1.Outbox
+	59,  // 78: grantd.rpc.v1.Response.noted:type_name -> grantd.rpc.v1.Noted
+	49,  // 79: grantd.rpc.v1.Response.holders:type_name -> grantd.rpc.v1.Holders
+	51,  // 80: grantd.rpc.v1.Response.users:type_name -> grantd.rpc.v1.Users
+	67,  // 81: grantd.rpc.v1.Response.deliveries:type_name -> grantd.rpc.v1.Deliveries
+	69,  // 82: grantd.rpc.v1.Response.sealed:type_name -> grantd.rpc.v1.Sealed
+	71,  // 83: grantd.rpc.v1.Response.audit:type_name -> grantd.rpc.v1.Audit
+	73,  // 84: grantd.rpc.v1.Response.health:type_name -> grantd.rpc.v1.Health
+	75,  // 85: grantd.rpc.v1.Response.exported:type_name -> grantd.rpc.v1.Exported
+	89,  // 86: grantd.rpc.v1.Response.checked:type_name -> grantd.rpc.v1.Checked
+	22,  // 87: grantd.rpc.v1.Response.exchanged:type_name -> grantd.rpc.v1.Exchanged
+	38,  // 88: grantd.rpc.v1.Response.noticed:type_name -> grantd.rpc.v1.Noticed
+	91,  // 89: grantd.rpc.v1.Response.read_leases:type_name -> grantd.rpc.v1.ReadLeases
+	93,  // 90: grantd.rpc.v1.Response.agent_cancelled:type_name -> grantd.rpc.v1.AgentCancelled
+	97,  // 91: grantd.rpc.v1.Response.erasure:type_name -> grantd.rpc.v1.Erasure
+	95,  // 92: grantd.rpc.v1.Response.led_shards:type_name -> grantd.rpc.v1.LedShards
+	0,   // 93: grantd.rpc.v1.Error.code:type_name -> grantd.rpc.v1.Code
+	12,  // 94: grantd.rpc.v1.Error.unavailable:type_name -> grantd.rpc.v1.Unavailable
+	0,   // 95: grantd.rpc.v1.Error.exact:type_name -> grantd.rpc.v1.Code
+	11,  // 96: grantd.rpc.v1.Error.narrow_refusal:type_name -> grantd.rpc.v1.NarrowRefusal
+	13,  // 97: grantd.rpc.v1.TokenRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 98: grantd.rpc.v1.NarrowTokenRequest.ref:type_name -> grantd.rpc.v1.Ref
+	16,  // 99: grantd.rpc.v1.NarrowTokenRequest.narrowing:type_name -> grantd.rpc.v1.Narrowing
+	113, // 100: grantd.rpc.v1.Token.expires_at:type_name -> google.protobuf.Timestamp
+	18,  // 101: grantd.rpc.v1.Token.api_errors:type_name -> grantd.rpc.v1.APIErrors
+	113, // 102: grantd.rpc.v1.Token.replaces_at:type_name -> google.protobuf.Timestamp
+	16,  // 103: grantd.rpc.v1.Token.narrowing:type_name -> grantd.rpc.v1.Narrowing
+	98,  // 104: grantd.rpc.v1.Token.secrets:type_name -> grantd.rpc.v1.Token.SecretsEntry
+	113, // 105: grantd.rpc.v1.Token.account_changed_at:type_name -> google.protobuf.Timestamp
+	13,  // 106: grantd.rpc.v1.RefreshRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 107: grantd.rpc.v1.ImportRequest.ref:type_name -> grantd.rpc.v1.Ref
+	113, // 108: grantd.rpc.v1.ImportRequest.expires_at:type_name -> google.protobuf.Timestamp
+	99,  // 109: grantd.rpc.v1.ImportRequest.variables:type_name -> grantd.rpc.v1.ImportRequest.VariablesEntry
+	100, // 110: grantd.rpc.v1.ImportRequest.facts:type_name -> grantd.rpc.v1.ImportRequest.FactsEntry
+	113, // 111: grantd.rpc.v1.ImportRequest.refresh_expires_at:type_name -> google.protobuf.Timestamp
+	101, // 112: grantd.rpc.v1.ImportRequest.labels:type_name -> grantd.rpc.v1.ImportRequest.LabelsEntry
+	102, // 113: grantd.rpc.v1.ImportRequest.further_secrets:type_name -> grantd.rpc.v1.ImportRequest.FurtherSecretsEntry
+	13,  // 114: grantd.rpc.v1.ExchangeRequest.ref:type_name -> grantd.rpc.v1.Ref
+	103, // 115: grantd.rpc.v1.ExchangeRequest.labels:type_name -> grantd.rpc.v1.ExchangeRequest.LabelsEntry
+	104, // 116: grantd.rpc.v1.ExchangeRequest.variables:type_name -> grantd.rpc.v1.ExchangeRequest.VariablesEntry
+	25,  // 117: grantd.rpc.v1.Exchanged.account:type_name -> grantd.rpc.v1.Account
+	20,  // 118: grantd.rpc.v1.ImportNewerRequest.import:type_name -> grantd.rpc.v1.ImportRequest
+	25,  // 119: grantd.rpc.v1.Imported.account:type_name -> grantd.rpc.v1.Account
+	13,  // 120: grantd.rpc.v1.Account.ref:type_name -> grantd.rpc.v1.Ref
+	113, // 121: grantd.rpc.v1.Account.expires_at:type_name -> google.protobuf.Timestamp
+	113, // 122: grantd.rpc.v1.Account.refresh_expires_at:type_name -> google.protobuf.Timestamp
+	113, // 123: grantd.rpc.v1.Account.next_refresh_at:type_name -> google.protobuf.Timestamp
+	113, // 124: grantd.rpc.v1.Account.last_refresh_at:type_name -> google.protobuf.Timestamp
+	113, // 125: grantd.rpc.v1.Account.created_at:type_name -> google.protobuf.Timestamp
+	113, // 126: grantd.rpc.v1.Account.updated_at:type_name -> google.protobuf.Timestamp
+	105, // 127: grantd.rpc.v1.Account.variables:type_name -> grantd.rpc.v1.Account.VariablesEntry
+	106, // 128: grantd.rpc.v1.Account.facts:type_name -> grantd.rpc.v1.Account.FactsEntry
+	113, // 129: grantd.rpc.v1.Account.adopted_at:type_name -> google.protobuf.Timestamp
+	113, // 130: grantd.rpc.v1.Account.logins:type_name -> google.protobuf.Timestamp
+	113, // 131: grantd.rpc.v1.Account.credential_expires_at:type_name -> google.protobuf.Timestamp
+	107, // 132: grantd.rpc.v1.Account.labels:type_name -> grantd.rpc.v1.Account.LabelsEntry
+	113, // 133: grantd.rpc.v1.Account.handed_back_at:type_name -> google.protobuf.Timestamp
+	113, // 134: grantd.rpc.v1.Account.handover_since:type_name -> google.protobuf.Timestamp
+	113, // 135: grantd.rpc.v1.Account.checked_at:type_name -> google.protobuf.Timestamp
+	113, // 136: grantd.rpc.v1.Account.refused_since:type_name -> google.protobuf.Timestamp
+	28,  // 137: grantd.rpc.v1.Account.wait:type_name -> grantd.rpc.v1.Wait
+	113, // 138: grantd.rpc.v1.Account.retry_at:type_name -> google.protobuf.Timestamp
+	113, // 139: grantd.rpc.v1.Account.retries_since:type_name -> google.protobuf.Timestamp
+	56,  // 140: grantd.rpc.v1.Account.calls:type_name -> grantd.rpc.v1.Calls
+	26,  // 141: grantd.rpc.v1.Account.holder:type_name -> grantd.rpc.v1.Holder
+	27,  // 142: grantd.rpc.v1.Account.organisations:type_name -> grantd.rpc.v1.Organisation
+	58,  // 143: grantd.rpc.v1.Account.unusable:type_name -> grantd.rpc.v1.Unusable
+	113, // 144: grantd.rpc.v1.Account.refusal_believed_at:type_name -> google.protobuf.Timestamp
+	113, // 145: grantd.rpc.v1.Wait.until:type_name -> google.protobuf.Timestamp
+	13,  // 146: grantd.rpc.v1.HistoryRequest.ref:type_name -> grantd.rpc.v1.Ref
+	31,  // 147: grantd.rpc.v1.History.lines:type_name -> grantd.rpc.v1.Line
+	113, // 148: grantd.rpc.v1.Line.at:type_name -> google.protobuf.Timestamp
+	13,  // 149: grantd.rpc.v1.ListRequest.after:type_name -> grantd.rpc.v1.Ref
+	108, // 150: grantd.rpc.v1.ListRequest.facts:type_name -> grantd.rpc.v1.ListRequest.FactsEntry
+	109, // 151: grantd.rpc.v1.ListRequest.variables:type_name -> grantd.rpc.v1.ListRequest.VariablesEntry
+	110, // 152: grantd.rpc.v1.ListRequest.labels:type_name -> grantd.rpc.v1.ListRequest.LabelsEntry
+	25,  // 153: grantd.rpc.v1.Page.accounts:type_name -> grantd.rpc.v1.Account
+	13,  // 154: grantd.rpc.v1.Page.next:type_name -> grantd.rpc.v1.Ref
+	32,  // 155: grantd.rpc.v1.ShardPageRequest.list:type_name -> grantd.rpc.v1.ListRequest
+	13,  // 156: grantd.rpc.v1.DescribeRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 157: grantd.rpc.v1.NoticeRequest.ref:type_name -> grantd.rpc.v1.Ref
+	113, // 158: grantd.rpc.v1.NoticeRequest.occurred_at:type_name -> google.protobuf.Timestamp
+	13,  // 159: grantd.rpc.v1.ReplacedRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 160: grantd.rpc.v1.FateRequest.ref:type_name -> grantd.rpc.v1.Ref
+	1,   // 161: grantd.rpc.v1.Fate.state:type_name -> grantd.rpc.v1.Fate.State
+	13,  // 162: grantd.rpc.v1.OfferRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 163: grantd.rpc.v1.DisconnectRequest.ref:type_name -> grantd.rpc.v1.Ref
+	113, // 164: grantd.rpc.v1.DisconnectRequest.unless_connected_since:type_name -> google.protobuf.Timestamp
+	13,  // 165: grantd.rpc.v1.HandoverRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 166: grantd.rpc.v1.AdoptRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 167: grantd.rpc.v1.RenameRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 168: grantd.rpc.v1.EditRequest.ref:type_name -> grantd.rpc.v1.Ref
+	111, // 169: grantd.rpc.v1.EditRequest.labels:type_name -> grantd.rpc.v1.EditRequest.LabelsEntry
+	13,  // 170: grantd.rpc.v1.HoldersRequest.but:type_name -> grantd.rpc.v1.Ref
+	13,  // 171: grantd.rpc.v1.HandoutRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 172: grantd.rpc.v1.LinkEndRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 173: grantd.rpc.v1.ScopeRefusalRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 174: grantd.rpc.v1.CallsRequest.ref:type_name -> grantd.rpc.v1.Ref
+	56,  // 175: grantd.rpc.v1.CallsRequest.calls:type_name -> grantd.rpc.v1.Calls
+	57,  // 176: grantd.rpc.v1.Calls.failures:type_name -> grantd.rpc.v1.CallFailure
+	113, // 177: grantd.rpc.v1.Calls.failing_since:type_name -> google.protobuf.Timestamp
+	113, // 178: grantd.rpc.v1.Calls.since:type_name -> google.protobuf.Timestamp
+	113, // 179: grantd.rpc.v1.Calls.succeeded_at:type_name -> google.protobuf.Timestamp
+	113, // 180: grantd.rpc.v1.CallFailure.first_at:type_name -> google.protobuf.Timestamp
+	113, // 181: grantd.rpc.v1.CallFailure.last_at:type_name -> google.protobuf.Timestamp
+	113, // 182: grantd.rpc.v1.CallFailure.ended_at:type_name -> google.protobuf.Timestamp
+	113, // 183: grantd.rpc.v1.Unusable.since:type_name -> google.protobuf.Timestamp
+	60,  // 184: grantd.rpc.v1.TellRequest.put:type_name -> grantd.rpc.v1.PutRequest
+	62,  // 185: grantd.rpc.v1.TellRequest.events:type_name -> grantd.rpc.v1.Event
+	13,  // 186: grantd.rpc.v1.Event.ref:type_name -> grantd.rpc.v1.Ref
+	113, // 187: grantd.rpc.v1.Event.at:type_name -> google.protobuf.Timestamp
+	112, // 188: grantd.rpc.v1.Event.labels:type_name -> grantd.rpc.v1.Event.LabelsEntry
+	65,  // 189: grantd.rpc.v1.Outbox.events:type_name -> grantd.rpc.v1.StoredEvent
+	62,  // 190: grantd.rpc.v1.StoredEvent.event:type_name -> grantd.rpc.v1.Event
+	84,  // 191: grantd.rpc.v1.Status.groups:type_name -> grantd.rpc.v1.GroupStatus
+	85,  // 192: grantd.rpc.v1.GroupStatus.end:type_name -> grantd.rpc.v1.LogEnd
+	10,  // 193: grantd.rpc.v1.SnapshotPart.error:type_name -> grantd.rpc.v1.Error
+	2,   // 194: grantd.rpc.v1.Actors.Exchange:input_type -> grantd.rpc.v1.Request
+	86,  // 195: grantd.rpc.v1.Actors.Snapshot:input_type -> grantd.rpc.v1.SnapshotRequest
+	3,   // 196: grantd.rpc.v1.Actors.Exchange:output_type -> grantd.rpc.v1.Response
+	87,  // 197: grantd.rpc.v1.Actors.Snapshot:output_type -> grantd.rpc.v1.SnapshotPart
+	196, // [196:198] is the sub-list for method output_type
+	194, // [194:196] is the sub-list for method input_type
+	194, // [194:194] is the sub-list for extension type_name
+	194, // [194:194] is the sub-list for extension extendee
+	0,   // [0:194] is the sub-list for field type_name
 }
 
 func init() { file_rpc_proto_init() }
@@ -9490,6 +9568,7 @@ func file_rpc_proto_init() {
 		(*Request_Exchange)(nil),
 		(*Request_Notice)(nil),
 		(*Request_CheckGrant)(nil),
+		(*Request_Replaced)(nil),
 		(*Request_ShardPageOfGrant)(nil),
 		(*Request_Deliveries)(nil),
 		(*Request_Replay)(nil),
@@ -9545,16 +9624,16 @@ func file_rpc_proto_init() {
 	file_rpc_proto_msgTypes[17].OneofWrappers = []any{}
 	file_rpc_proto_msgTypes[23].OneofWrappers = []any{}
 	file_rpc_proto_msgTypes[30].OneofWrappers = []any{}
-	file_rpc_proto_msgTypes[40].OneofWrappers = []any{}
-	file_rpc_proto_msgTypes[44].OneofWrappers = []any{}
-	file_rpc_proto_msgTypes[59].OneofWrappers = []any{}
+	file_rpc_proto_msgTypes[41].OneofWrappers = []any{}
+	file_rpc_proto_msgTypes[45].OneofWrappers = []any{}
+	file_rpc_proto_msgTypes[60].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_rpc_proto_rawDesc), len(file_rpc_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   110,
+			NumMessages:   111,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

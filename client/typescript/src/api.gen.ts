@@ -1718,6 +1718,8 @@ export type Integration = CatalogueOverrides & {
   install_return_url?: string
   /** The day on which the client secret expires, if an operator has recorded it. */
   client_secret_expires_on?: string
+  /** What a link, a claim or an exchange does if it would take the grant of another active account. That happens where a consent invalidates the earlier tokens, as at Shopify and Zoom. `allow` is the default. With `refuse`, the other account keeps working, and the request ends as `already_connected` or `account_exists`. */
+  on_transfer?: ("allow" | "refuse")
   logo?: Logo
   mcp?: MCPServer
   /** `misconfigured` means that the provider refuses your OAuth client. */
@@ -2179,6 +2181,8 @@ export type NewIntegration = CatalogueOverrides & {
   install_return_url?: string
   /** The day on which the client secret expires, such as `2027-06-30`. grantd warns 14 days ahead. A request that replaces the secret and repeats the stored day removes the day. */
   client_secret_expires_on?: string
+  /** What a link, a claim or an exchange does if it would take the grant of another active account. That happens where a consent invalidates the earlier tokens, as at Shopify and Zoom. `allow` is the default. With `refuse`, the other account keeps working, and the request ends as `already_connected` or `account_exists`. */
+  on_transfer?: ("allow" | "refuse")
   /** Read-only. It must equal the id in the path. */
   id?: string
   /** Read-only. It is accepted so that you can send back the answer of a GET. */

@@ -23,6 +23,7 @@ former_subject_fields: [user.id]
 grant_holder: organisation
 # An access token has no end and there is no refresh token.
 refresh_rotation: none
+token_cap: 1 # of an app and a store: when a merchant accepts new scopes, the earlier token ends
 facts:
   context: context
 unverified_fields: [authorization_url]
@@ -30,6 +31,7 @@ holder_email: [answer.user.email]
 organisation_id: ["{context}"]
 marketplace_starts: [code]
 sources:
+  - bigcommerce/docs integrations/apps/guide/auth.mdx, the earlier token after a merchant accepts changes (2027-01-01)
   - general knowledge, where the holder and the organisation are named (2026-12-31)
   - github.com/bigcommerce/omniauth-bigcommerce and its pull request 8, the page and context; it does not check state (2026-12-31)
   - github.com/NangoHQ/nango/issues/7026, a consent completed by a client that needs state (2026-12-31)

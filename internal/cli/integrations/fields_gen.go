@@ -49,6 +49,11 @@ var fieldFlags = []fieldFlag{
 		usage: "`day` on which the client secret expires, such as 2027-06-30. grantd warns 14 days ahead",
 		set:   func(n *wire.NewIntegration, text string) { n.ClientSecretExpiresOn = text },
 	},
+	{
+		name:  "on-transfer",
+		usage: "`policy` for a consent that would take the grant of another active account: allow (the default) or refuse",
+		set:   func(n *wire.NewIntegration, text string) { n.OnTransfer = text },
+	},
 }
 
 // clearableFields are the fields that --clear can remove, besides those of the catalogue.
@@ -63,4 +68,5 @@ var clearableFields = []clearableField{
 	{name: "description", clear: func(n *wire.NewIntegration) { n.Description = "" }},
 	{name: "install_return_url", clear: func(n *wire.NewIntegration) { n.InstallReturnURL = "" }},
 	{name: "client_secret_expires_on", clear: func(n *wire.NewIntegration) { n.ClientSecretExpiresOn = "" }},
+	{name: "on_transfer", clear: func(n *wire.NewIntegration) { n.OnTransfer = "" }},
 }

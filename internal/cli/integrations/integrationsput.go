@@ -372,6 +372,9 @@ func showIntegration(in *command.Input, asJSON bool, i wire.Integration) error {
 	if i.InstallReturnURL != "" {
 		rows = append(rows, []string{"install return url", i.InstallReturnURL})
 	}
+	if i.OnTransfer != "" {
+		rows = append(rows, []string{"on transfer", i.OnTransfer})
+	}
 	if i.ClientKeySet {
 		rows = append(rows, []string{"client key", "stored"})
 	}

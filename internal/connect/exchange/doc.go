@@ -8,6 +8,6 @@
 //
 // The [Service] of any node checks a request (service.go) and verifies its token (verify.go). The [Leader] of the
 // account's shard decides whether to send it (plan.go), records that in the meta group (ledger.go), asks the provider
-// (leader.go, failure.go) and stores the grant (store.go). It looks after other accounts whose tokens the grant ends
-// (others.go). The [Importer] exchanges a session token that arrives as an import (importer.go).
+// (leader.go, failure.go) and hands the grant to package intake (store.go). others.go refuses a request that would break
+// another account of the shop. The [Importer] exchanges a session token that arrives as an import (importer.go).
 package exchange

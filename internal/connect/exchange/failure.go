@@ -13,6 +13,14 @@ var (
 		Reason: "code_used",
 		Detail: "An earlier request has used this code, so it is not sent to the provider again. Read the account, and get a new code if it is not connected.",
 	}
+	errUnidentified = &model.ExchangeFailure{
+		Reason: "identity_unavailable",
+		Detail: "The provider did not say whose the new grant is, so the account keeps what it has. Try again with a new code or token.",
+	}
+	errReplaced = &model.ExchangeFailure{
+		Reason: model.ReasonGrantReplaced,
+		Detail: "The same person has consented again meanwhile, which has invalidated these tokens. Read the account, and get a new code or token if it is not connected.",
+	}
 	errNotStored = &model.ExchangeFailure{
 		Reason: "not_stored",
 		Detail: "The provider has issued tokens, but they are not known to be stored. Read the account, and get a new code or token if it is not connected.",
@@ -26,16 +34,6 @@ var needsPerson = []string{"consent_required", "interaction_required"}
 func wasSent(err error) bool {
 	f, ok := errors.AsType[*model.Failure](err)
 	return ok && f.Sent
-}
-
-// mayHaveIssued reports whether a request with this outcome may have made the provider issue tokens.
-func mayHaveIssued(err error) bool {
-	f, ok := errors.AsType[*model.Failure](err)
-	if !ok {
-		return err == nil
-	}
-	isRefusal := f.Status >= 400 && f.Status < 500 && f.Status != 408
-	return f.Sent && !isRefusal
 }
 
 // codeError returns the caller's error for a code that has brought no grant. Once the code was sent, no error may

@@ -6,10 +6,9 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/profile"
 	"github.com/grantd/grantd/internal/registry/jobs"
 )
 
@@ -31,26 +30,11 @@ type Actors interface {
 	DoubtsGrant(a *model.Account) bool
 }
 
-// Accounts are the accounts of the whole cluster. A grant gets to its account even if the shard's leader changes.
-type Accounts interface {
-	Import(ctx context.Context, in model.Import) (a model.AccountView, created bool, err error)
-	Discard(ctx context.Context, in model.Import) error
-	Disconnect(ctx context.Context, ref model.Ref, revoke model.Revoke) (model.AccountView, error)
-	Accounts(ctx context.Context, q model.Query) (model.Page, error)
-	CheckGrant(ctx context.Context, ref model.Ref) (model.NoticeResult, error)
-}
-
 // Provider makes the token requests, and describes the grants. It tries nothing twice. If the provider is the
 // cause of an error, that is a *model.Failure; after any other error, nothing was sent.
 type Provider interface {
 	Exchange(ctx context.Context, r model.AuthorizationResponse) (model.Grant, error)
 	ExchangeToken(ctx context.Context, r model.AuthorizationRequest, token model.Secret) (model.Grant, error)
-}
-
-// Profiles opens the profiles of accounts. A profile.Vault is one.
-type Profiles interface {
-	Open(ctx context.Context, a *model.Account) (model.Profile, error)
-	Keys(ctx context.Context, f profile.Filter) ([][]byte, error)
 }
 
 // Endings has the deletions and the mass revocations. A jobs.Store is one.
@@ -65,14 +49,9 @@ type Config struct {
 	Ledger       *Ledger
 	Integrations Integrations
 	Actors       Actors
-	Accounts     Accounts
+	Intake       *intake.Service
 	Provider     Provider
-	Profiles     Profiles
 	Endings      Endings
-	// Reinstall is [connect.Connect.Reinstall].
-	Reinstall func(context.Context, connect.Install) (model.Ref, error)
-	// AwaitTurn is [connect.Connect.AwaitTurn].
-	AwaitTurn func(ctx context.Context, integration string, variables map[string]string) (release func())
 	// CheckImport refuses an account that some node of the cluster could not read.
 	CheckImport func(*model.Import) error
 	// Quiet reports whether the cluster must send providers nothing (I8).
@@ -162,7 +141,7 @@ func (l *Leader) exchangeExclusively(ctx context.Context, e *request) (model.Exc
 		return model.Exchanged{}, err
 	}
 	// The turn lasts until the grant is stored and the other accounts of the shop, or the like, are checked.
-	endTurn := l.cfg.AwaitTurn(asking, e.Integration, first.into.Variables)
+	endTurn := l.cfg.Intake.AwaitTurn(asking, first.integration, first.into.Variables)
 	defer endTurn()
 	// Until now, an install or the shard's former leader may have stored a grant.
 	p, done, err := l.decide(asking, e)
@@ -176,14 +155,14 @@ func (l *Leader) exchangeExclusively(ctx context.Context, e *request) (model.Exc
 		return model.Exchanged{}, err
 	}
 	got, err := l.ask(asking, p, &e.Exchange)
-	if got.mayBeIssued {
-		defer l.checkOtherAccounts(ctx, p)
+	if err != nil && got.mayBeIssued {
+		mayBeEnded = true
+		l.noteLostAnswer(ctx, p)
 	}
 	if err != nil {
-		mayBeEnded = mayBeEnded || got.mayBeIssued
 		return model.Exchanged{}, err
 	}
-	done, err = l.store(ctx, p, got.grant, revocations.Last(e.Ref, e.Integration))
+	done, err = l.store(ctx, p, intake.NewGrant(got.grant, p.into, got.sentAt), revocations.Last(e.Ref, e.Integration))
 	if !errors.Is(err, model.ErrOtherIdentity) { // The grant of another holder has not ended the account's.
 		mayBeEnded = err != nil
 	}
@@ -195,7 +174,8 @@ func (l *Leader) exchangeExclusively(ctx context.Context, e *request) (model.Exc
 
 // answer is what a request to the provider has brought.
 type answer struct {
-	grant model.Grant
+	grant  model.Grant
+	sentAt time.Time
 	// mayBeIssued is set, also with an error, unless it is known that the provider has issued no tokens.
 	mayBeIssued bool
 	codeClaim   claim
@@ -208,8 +188,9 @@ func (l *Leader) ask(ctx context.Context, p *plan, e *model.Exchange) (got answe
 		return got, err
 	}
 	if e.Code.IsZero() {
+		got.sentAt = time.Now()
 		got.grant, err = l.cfg.Provider.ExchangeToken(ctx, authorization, e.Token)
-		got.mayBeIssued = mayHaveIssued(err)
+		got.mayBeIssued = intake.MayHaveIssued(err)
 		got.grant.Facts = model.MergeFacts(got.grant.Facts, map[string]string{integration.FactSubjectTokenType: p.integration.SessionTokenType()})
 		if err != nil {
 			l.cfg.Logger.Warn("token could not be exchanged", "account", e.Ref.String(), "integration", e.Integration, "err", err)
@@ -219,8 +200,9 @@ func (l *Leader) ask(ctx context.Context, p *plan, e *model.Exchange) (got answe
 	if got.codeClaim, err = l.cfg.Ledger.claimCode(ctx, codeKey(p.integration, e.Code)); err != nil {
 		return got, err
 	}
+	got.sentAt = time.Now()
 	got.grant, err = l.cfg.Provider.Exchange(ctx, model.AuthorizationResponse{AuthorizationRequest: withCode(authorization, e), Code: e.Code})
-	got.mayBeIssued = mayHaveIssued(err)
+	got.mayBeIssued = intake.MayHaveIssued(err)
 	if err != nil {
 		l.cfg.Logger.Warn("authorization code could not be exchanged", "account", e.Ref.String(), "integration", e.Integration, "err", err)
 		if !wasSent(err) {
@@ -240,7 +222,8 @@ func (l *Leader) authorization(ctx context.Context, p *plan) (r model.Authorizat
 		return r, nil
 	}
 	r.HadScopes = append([]string{}, p.account.Scopes.Granted...)
-	r.Known, err = l.profileOf(ctx, &p.account.Account)
+	had, err := l.cfg.Intake.ExternalOf(ctx, &p.account.Account)
+	r.Known = had.Profile
 	if p.into.AllowOtherIdentity {
 		r.Known = r.Known.ForOtherHolder()
 	}

@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
@@ -129,7 +130,7 @@ func (l *Ledger) claim(ctx context.Context, key string, r record, mayReplace fun
 	defer cancel()
 	r.ID, r.Node, r.Boot, r.At = model.NewID(), l.Node, l.Boot, time.Now().UTC()
 	c := claim{key: key, record: r}
-	err := persist(ctx, func() error {
+	err := records.Persist(ctx, func() error {
 		held, rev, err := l.read(key)
 		switch {
 		case errors.Is(err, model.ErrNotFound):
@@ -188,7 +189,7 @@ func (l *Ledger) rewrite(ctx context.Context, c claim) {
 func (l *Ledger) finish(ctx context.Context, write func(context.Context) error) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
 	defer cancel()
-	err := persist(ctx, func() error {
+	err := records.Persist(ctx, func() error {
 		if err := write(ctx); !errors.Is(err, model.ErrConflict) && !errors.Is(err, model.ErrNotFound) {
 			return err
 		}

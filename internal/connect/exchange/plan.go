@@ -6,10 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/instant"
@@ -125,25 +125,16 @@ func (l *Leader) checkSameAccount(ctx context.Context, p *plan, e *model.Exchang
 	if !p.continues || p.isDisconnected() && e.AllowOtherIdentity {
 		return nil
 	}
-	entry, old := &p.integration.Entry, &p.account.Account
-	for _, pattern := range entry.SubjectTokenGrant.ClaimPatterns() {
-		name := pattern.Variable
-		had := cmp.Or(old.Variables[name], entry.URLVariables[name])
-		asked := cmp.Or(p.into.Variables[name], entry.URLVariables[name])
-		fact, alias := entry.AliasOf(name, asked)
-		if had == "" || strings.EqualFold(had, asked) || fact != "" && strings.EqualFold(old.Facts[fact], alias) {
-			continue
-		}
-		profile, err := l.profileOf(ctx, old)
-		if err != nil {
-			return err
-		}
-		hasAlias := slices.ContainsFunc(profile.Organisations, func(o model.Organisation) bool { return strings.EqualFold(o.ID, alias) })
-		if fact == "" || !hasAlias {
-			return &model.Unavailable{Err: model.ErrOtherIdentity, Reason: "the request is for another " + name + " than the account has"}
-		}
+	entry := &p.integration.Entry
+	asked, had := intake.External{Variables: p.into.Variables}, intake.External{Variables: p.account.Variables}
+	if !intake.IsOtherShop(entry, had, asked) { // Most page loads need not open the profile.
+		return nil
 	}
-	return nil
+	had, err := l.cfg.Intake.ExternalOf(ctx, &p.account.Account)
+	if err == nil && intake.IsOtherShop(entry, had, asked) {
+		return &model.Unavailable{Err: model.ErrOtherIdentity, Reason: "the request is for another shop than the account has"}
+	}
+	return err
 }
 
 // needsToken reports whether the token of a request has to be exchanged.
@@ -192,13 +183,4 @@ func (l *Leader) lastDeletion(of *model.Import) (last time.Time, err error) {
 		last = instant.Max(last, job.AskedAt)
 	}
 	return last, nil
-}
-
-// profileOf takes a profile whose key is destroyed for an empty one, so that a new grant can replace it.
-func (l *Leader) profileOf(ctx context.Context, a *model.Account) (model.Profile, error) {
-	profile, err := l.cfg.Profiles.Open(ctx, a)
-	if errors.Is(err, model.ErrSealed) {
-		return model.Profile{}, nil
-	}
-	return profile, err
 }

@@ -12,4 +12,5 @@
 // Where to look: receive.go judges a request to the callback address, with the help of signature.go and state.go, and
 // limits.go admits its code. exchange.go exchanges the code and stores the grant. record.go has the stored form and its
 // steps, and sealed.go its secrets. store.go has what links and operators do with installs, and sweep.go expires them.
+// visit.go spares a connected shop the consent, and identify.go keeps grants whose holder the provider has not named yet.
 package install

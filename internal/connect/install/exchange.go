@@ -2,11 +2,9 @@ package install
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/base64"
-	"encoding/json"
 	"errors"
 	"maps"
 	"net/url"
@@ -15,6 +13,8 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/connect/intake"
+	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/profile"
 )
@@ -29,7 +29,7 @@ const (
 // takeCode exchanges the code of a request, unless an earlier request has done so.
 func (rc *Receiver) takeCode(ctx context.Context, a *arrival) Result {
 	id := idOf(a.in.ID, a.code())
-	r, _, err := rc.store.load(id)
+	r, _, err := rc.store.records.Load(id)
 	if err == nil {
 		return rc.report(ctx, a, id, r)
 	}
@@ -39,7 +39,7 @@ func (rc *Receiver) takeCode(ctx context.Context, a *arrival) Result {
 	if !rc.limits.admitsCode(a.in.ID, a.Caller) {
 		return Result{Outcome: OutcomeLimited}
 	}
-	hasPlace, err := rc.limits.takePlace(a.in.ID, rc.cfg.MaxUnclaimed, rc.store.countUnclaimed)
+	hasPlace, err := rc.limits.takePlace(places{integration: a.in.ID}, rc.cfg.MaxUnclaimed, rc.store.countUnclaimed)
 	if err != nil {
 		return rc.unavailable(a, "the unclaimed installs could not be counted", err)
 	}
@@ -53,7 +53,7 @@ func (rc *Receiver) takeCode(ctx context.Context, a *arrival) Result {
 		return rc.unavailable(a, "the code of an install could not be recorded", err)
 	}
 	if r.Attempt == attempt {
-		release := rc.cfg.Links.AwaitTurn(ctx, a.in.ID, a.variables)
+		release := rc.cfg.Intake.AwaitTurn(ctx, a.in, a.variables)
 		defer release()
 		if r, err = rc.exchange(ctx, a, id); err != nil {
 			rc.cfg.Logger.Error("the outcome of an install could not be stored", "integration", a.in.ID, "err", err)
@@ -69,8 +69,8 @@ func (rc *Receiver) recordCode(ctx context.Context, a *arrival, id, attempt stri
 	if err != nil {
 		return nil, err
 	}
-	err = retryWrite(ctx, func() (err error) {
-		if r, _, err = rc.store.load(id); !errors.Is(err, connect.ErrNoInstall) {
+	err = records.Retry(ctx, func() (err error) {
+		if r, _, err = rc.store.records.Load(id); !errors.Is(err, connect.ErrNoInstall) {
 			return err
 		}
 		now := time.Now().UTC()
@@ -79,12 +79,12 @@ func (rc *Receiver) recordCode(ctx context.Context, a *arrival, id, attempt stri
 			LastRevocation: revocations.Last(model.Ref{}, a.in.ID),
 			CreatedAt:      now, ExpiresAt: now.Add(a.in.Entry.ClaimTime()), KeepUntil: now.Add(codeMemory),
 		}
-		if connect.NamesReinstalledAccount(a.in) {
+		if intake.NamesShop(a.in) {
 			if r.Details, err = rc.store.sealJSON(ctx, labelOf(id, model.FieldInstall), details{Variables: a.variables}); err != nil {
 				return err
 			}
 		}
-		return rc.store.put(ctx, id, 0, r)
+		return rc.store.records.Store(ctx, id, 0, r)
 	})
 	return r, err
 }
@@ -93,7 +93,8 @@ func (rc *Receiver) recordCode(ctx context.Context, a *arrival, id, attempt stri
 func (rc *Receiver) exchange(ctx context.Context, a *arrival, id string) (*record, error) {
 	asking, cancel := context.WithTimeout(ctx, exchangeTime)
 	defer cancel()
-	request, sentAt := a.authorization(), time.Now().UTC()
+	request := a.authorization(rc.accountOfShop(asking, a))
+	sentAt := time.Now().UTC()
 	grant, err := rc.cfg.Provider.Exchange(asking, model.AuthorizationResponse{
 		AuthorizationRequest: request, Code: model.NewSecret(a.code()), Facts: a.facts,
 		Repeated: a.in.Entry.RepeatedInExchange(a.Query.Get), NeedsAdministrator: true,
@@ -108,11 +109,11 @@ func (rc *Receiver) exchange(ctx context.Context, a *arrival, id string) (*recor
 	if grant.Profile == nil {
 		grant.Profile = &model.Profile{}
 	}
-	install := connect.Install{Integration: a.in.ID, Variables: a.variables, Grant: grant, ReceivedAt: time.Now().UTC()}
+	install := connect.Install{Integration: a.in.ID, Variables: a.variables, Grant: grant, SentAt: sentAt, ReceivedAt: time.Now().UTC()}
 	if a.returnURL != nil {
 		install.ReturnURL = a.returnURL.String()
 	}
-	return rc.storeGrant(ctx, a, id, &install, sentAt)
+	return rc.storeGrant(ctx, a, id, install)
 }
 
 func (rc *Receiver) storeFailure(ctx context.Context, a *arrival, id string, why error) (*record, error) {
@@ -123,7 +124,7 @@ func (rc *Receiver) storeFailure(ctx context.Context, a *arrival, id string, why
 		r.Step, r.Failure = stepFailed, OutcomeFailed
 		if f, ok := errors.AsType[*model.Failure](why); ok {
 			r.Reason = connect.CleanErrorCode(f.Code)
-			if !f.Sent || f.Class == model.Terminal { // The provider has issued nothing.
+			if !intake.MayHaveIssued(why) || f.Class == model.Terminal {
 				r.erase()
 			}
 		}
@@ -135,23 +136,26 @@ func (rc *Receiver) storeFailure(ctx context.Context, a *arrival, id string, why
 }
 
 // storeGrant stores a grant. If the provider has not named its external account, no confirmation could name it, and
-// the install is expired from the start.
-func (rc *Receiver) storeGrant(ctx context.Context, a *arrival, id string, install *connect.Install, sentAt time.Time) (*record, error) {
+// no link can claim the install.
+func (rc *Receiver) storeGrant(ctx context.Context, a *arrival, id string, install connect.Install) (*record, error) {
 	isNamed := profile.HasIDs(*install.Grant.Profile)
 	r, err := rc.store.change(ctx, id, func(r *record) (write bool, err error) {
 		if r.Step != stepExchanging {
 			return false, nil // An earlier write has succeeded after all.
 		}
 		r.Step, r.KeepUntil = stepPlacing, r.ExpiresAt.Add(model.RevocationRetryPeriod)
-		r.SentAt, r.AnsweredAt = sentAt, install.ReceivedAt
+		r.SentAt, r.AnsweredAt = install.SentAt, install.ReceivedAt
 		if !isNamed {
 			r.Step = stepExpired
 			r.Failure, r.Reason = OutcomeFailed, string(connect.OutcomeUnidentified)
 		}
+		if !isNamed && a.in.ConsentEndsEarlierTokens() {
+			r.Step, r.ExpiresAt = stepIdentifying, install.ReceivedAt.Add(identifyTime)
+		}
 		if r.External, err = rc.cfg.Profiles.Fingerprint(ctx, *install.Grant.Profile, a.server()...); err != nil {
 			return false, err
 		}
-		return true, rc.store.seal(ctx, id, r, install)
+		return true, rc.store.seal(ctx, id, r, &stored{Install: install})
 	})
 	if err == nil && isNamed {
 		rc.store.counters.Received.Add(1)
@@ -184,46 +188,46 @@ func (rc *Receiver) report(ctx context.Context, a *arrival, id string, r *record
 	case !r.isUnclaimed():
 		return Result{Outcome: OutcomeGone}
 	}
-	result := Result{Outcome: OutcomeRedirect, Cookie: model.NewSecret(a.Cookie)}
-	var err error
+	var reinstalled model.Ref
 	if r.Step == stepPlacing {
-		if result.Reinstalled, err = rc.place(ctx, id, r); err != nil {
+		var err error
+		if reinstalled, err = rc.place(ctx, id, r); err != nil {
 			rc.cfg.Logger.Warn("an install is not ready for its claim; it is tried again", "integration", a.in.ID, "err", err)
 			return Result{Outcome: OutcomePending}
 		}
 	}
+	result := rc.toApplication(a, id)
+	result.Reinstalled = reinstalled
+	return result
+}
+
+// toApplication sends the browser to the application's page with an install.
+func (rc *Receiver) toApplication(a *arrival, id string) Result {
 	page, err := url.Parse(a.in.InstallReturnURL)
 	if err != nil {
 		return rc.unavailable(a, "install_return_url is not a URL", err)
 	}
-	result.Location = withParams(*page, url.Values{"install": {id}, "integration": {a.in.ID}})
-	return result
+	location := withParams(*page, url.Values{"install": {id}, "integration": {a.in.ID}})
+	return Result{Outcome: OutcomeRedirect, Cookie: model.NewSecret(a.Cookie), Location: location}
 }
 
-// place makes a stored install claimable, and can be repeated. Where an install ends the earlier tokens, it first gives
-// the new ones to the existing account, which it returns. The install then keeps none, because two accounts must not
-// share a refresh token (I3).
+// place admits the grant of a stored install, and makes the install claimable. It can be repeated. If an existing account
+// gets the tokens, place returns it. The install then keeps none, because two accounts must not share a refresh token (I3).
 func (rc *Receiver) place(ctx context.Context, id string, r *record) (takenBy model.Ref, err error) {
-	in, exists := rc.store.cfg.Integrations.Integration(r.Integration)
-	endsEarlierTokens := exists && in.ConsentEndsEarlierTokens()
-	siblings, err := rc.store.ofExternalAccount(r.External)
+	install, err := rc.store.unseal(ctx, id, r)
 	if err != nil {
 		return takenBy, err
 	}
-	if endsEarlierTokens {
-		install, err := rc.store.unseal(ctx, id, r)
+	if !install.Spent {
+		admitted, err := rc.cfg.Intake.Admit(ctx, install.GrantFor(model.Import{}), intake.Request{Waits: true})
 		if err != nil {
 			return takenBy, err
 		}
-		for _, other := range siblings {
-			install.Spent = install.Spent || other.sentAt.After(r.SentAt)
-			install.Overlaps = install.Overlaps || other.id != id && other.answeredAt.After(r.SentAt)
-		}
-		if takenBy, err = rc.cfg.Links.Reinstall(ctx, install); err != nil {
-			return takenBy, err
+		if admitted.Loan != nil {
+			takenBy = admitted.Loan.Ref()
 		}
 	}
-	if err := rc.supersede(ctx, siblings, endsEarlierTokens); err != nil {
+	if err := rc.store.expireOldest(ctx, r.External); err != nil {
 		return takenBy, err
 	}
 	_, err = rc.store.change(ctx, id, func(r *record) (bool, error) {
@@ -240,42 +244,21 @@ func (rc *Receiver) place(ctx context.Context, id string, r *record) (takenBy mo
 	return takenBy, err
 }
 
-// supersede expires the oldest installs of the same external account, so that one account cannot fill the store.
-// With endsEarlierTokens, only the newest keeps its tokens.
-func (rc *Receiver) supersede(ctx context.Context, newestFirst []sibling, endsEarlierTokens bool) (err error) {
-	for age, other := range newestFirst {
-		id := other.id
-		if endsEarlierTokens && age > 0 {
-			err = rc.store.eraseTokens(ctx, id)
-		}
-		if err == nil && age >= maxOfExternalAccount {
-			_, err = rc.store.expire(ctx, id)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// sibling is one of the unclaimed installs of an external account.
-type sibling struct {
-	id                 string
-	sentAt, answeredAt time.Time
-}
-
-// ofExternalAccount returns the unclaimed installs of an external account. The one whose code was sent last is first.
-func (s *Store) ofExternalAccount(external []byte) (all []sibling, err error) {
-	stored := []byte(base64.StdEncoding.EncodeToString(external))
-	err = s.cfg.KV.Scan(prefix, func(key string, value []byte, _ uint64) error {
-		var r record
-		if bytes.Contains(value, stored) && json.Unmarshal(value, &r) == nil && r.isUnclaimed() { // Most need no decoding.
-			all = append(all, sibling{id: strings.TrimPrefix(key, prefix), sentAt: r.SentAt, answeredAt: r.AnsweredAt})
+// expireOldest expires the oldest installs of an external account, so that one account cannot fill the store.
+func (s *Store) expireOldest(ctx context.Context, external []byte) error {
+	encoded := []byte(base64.StdEncoding.EncodeToString(external))
+	sentAt := map[string]time.Time{}
+	err := s.records.Each(func(_ string, value []byte) bool { return bytes.Contains(value, encoded) }, func(id string, r *record) error {
+		if r.isUnclaimed() {
+			sentAt[id] = r.SentAt
 		}
 		return nil
 	})
-	slices.SortFunc(all, func(a, b sibling) int {
-		return cmp.Or(b.sentAt.Compare(a.sentAt), b.answeredAt.Compare(a.answeredAt))
-	})
-	return all, err
+	newestFirst := slices.SortedFunc(maps.Keys(sentAt), func(a, b string) int { return sentAt[b].Compare(sentAt[a]) })
+	for _, id := range newestFirst[min(len(newestFirst), maxOfExternalAccount):] {
+		if err == nil {
+			_, err = s.expire(ctx, id)
+		}
+	}
+	return err
 }

@@ -131,14 +131,14 @@ func TestWhatEndsAnInstall(t *testing.T) {
 				id := queryOf(n.arrive(t.Context(), "acme/1").Location).Get("install")
 				time.Sleep(time.Second)
 				c.happens(w)
-				r, _, err := n.receiver.store.load(id)
+				r, _, err := n.receiver.store.records.Load(id)
 				if err != nil {
 					t.Fatal(err)
 				}
-				if held, err := n.receiver.store.HasUnclaimedGrant("market", [][]byte{r.GrantID}); err != nil || held == c.ends {
+				if held, err := n.receiver.cfg.Intake.IsAwaited("market", [][]byte{r.GrantID}); err != nil || held == c.ends {
 					t.Errorf("the grant is held: %v (%v)", held, err)
 				}
-				if held, _ := n.receiver.store.HasUnclaimedGrant("another", [][]byte{[]byte("another")}); held {
+				if held, _ := n.receiver.cfg.Intake.IsAwaited("another", [][]byte{[]byte("another")}); held {
 					t.Error("another grant is held")
 				}
 				if err := n.receiver.store.Take(t.Context(), id, "link", true); errors.Is(err, connect.ErrNoInstall) != c.ends {

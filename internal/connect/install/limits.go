@@ -13,7 +13,9 @@ import (
 const (
 	// MaxUnclaimed is how many unclaimed installs one integration can have.
 	MaxUnclaimed = 10_000
-	// maxOfExternalAccount is how many of them one external account can have. A further one expires the oldest.
+	// maxVisits is how many visits one integration can have besides.
+	maxVisits = 50_000
+	// maxOfExternalAccount is how many installs one external account can have. A further one expires the oldest.
 	maxOfExternalAccount = 5
 
 	// An integration takes codeRate codes and startRate requests without a code in a second.
@@ -36,7 +38,7 @@ type limits struct {
 	mu           sync.Mutex
 	integrations map[string]*integrationLimits // only of those that have opted in
 	badCodes     map[uint64]*rate.Limiter
-	unclaimed    map[string]int // at the last count, and admitted since
+	unclaimed    map[places]int // at the last count, and admitted since
 	countedAt    time.Time
 }
 
@@ -44,7 +46,7 @@ type integrationLimits struct{ starts, codes *rate.Limiter }
 
 func newLimits() *limits {
 	return &limits{
-		seed: maphash.MakeSeed(), integrations: map[string]*integrationLimits{}, badCodes: map[uint64]*rate.Limiter{}, unclaimed: map[string]int{},
+		seed: maphash.MakeSeed(), integrations: map[string]*integrationLimits{}, badCodes: map[uint64]*rate.Limiter{}, unclaimed: map[places]int{},
 	}
 }
 
@@ -79,9 +81,15 @@ func (l *limits) admitsCode(integration, caller string) bool {
 
 func (l *limits) noteBadCode(integration, caller string) { l.badCodesOf(integration, caller).Allow() }
 
-// takePlace reports whether an integration has room for another install, and counts that. Other nodes can exceed
-// the limit by what they admit within countAge.
-func (l *limits) takePlace(integration string, most int, count func() (map[string]int, error)) (bool, error) {
+// places names the places of an integration for installs, or those for visits.
+type places struct {
+	integration string
+	forVisits   bool
+}
+
+// takePlace reports whether there is room for another record, and counts that. Other nodes can exceed the limit by
+// what they admit within countAge.
+func (l *limits) takePlace(among places, most int, count func() (map[places]int, error)) (bool, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if time.Since(l.countedAt) > countAge {
@@ -91,19 +99,19 @@ func (l *limits) takePlace(integration string, most int, count func() (map[strin
 		}
 		l.unclaimed, l.countedAt = counted, time.Now()
 	}
-	if l.unclaimed[integration] >= most {
+	if l.unclaimed[among] >= most {
 		return false, nil
 	}
-	l.unclaimed[integration]++
+	l.unclaimed[among]++
 	return true, nil
 }
 
-// countUnclaimed counts the installs of each integration that hold a grant, or may get one.
-func (s *Store) countUnclaimed() (map[string]int, error) {
-	counted := map[string]int{}
-	err := s.each(func(_ string, r *record) error {
-		if r.Step == stepExchanging || len(r.Details) > 0 {
-			counted[r.Integration]++
+// countUnclaimed counts the visits, and the installs that hold a grant or may get one.
+func (s *Store) countUnclaimed() (map[places]int, error) {
+	counted := map[places]int{}
+	err := s.records.Each(nil, func(id string, r *record) error {
+		if r.Step == stepExchanging || len(r.Details) > 0 || isVisit(id) {
+			counted[places{r.Integration, isVisit(id)}]++
 		}
 		return nil
 	})

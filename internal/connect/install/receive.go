@@ -14,35 +14,36 @@ import (
 	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/time/clock"
 )
 
 // Provider speaks with the provider, as connect.Provider does.
 type Provider interface {
 	Authorize(ctx context.Context, a model.AuthorizationRequest) (address string, issuerSent bool, err error)
 	Exchange(ctx context.Context, a model.AuthorizationResponse) (model.Grant, error)
+	// Describe asks whose a token is, as for an account.
+	Describe(ctx context.Context, q model.Inquiry) (model.Grant, error)
 }
 
-// Links knows the accounts and the links that an install affects. A connect.Connect is one.
-type Links interface {
-	Reinstall(ctx context.Context, install connect.Install) (model.Ref, error)
-	AwaitTurn(ctx context.Context, integration string, variables map[string]string) (release func())
-	CheckInstalled(ctx context.Context, integration string, variables map[string]string) error
-	HasUnconfirmedGrant(integration string, grantIDs [][]byte) (bool, error)
+// Accounts reads accounts, and asks the provider about them.
+type Accounts interface {
+	Account(ctx context.Context, ref model.Ref) (model.AccountView, error)
+	// IsRefused reports whether the provider says that an account's grant is no longer valid. It does not refresh a
+	// valid token, and returns false if the provider cannot be asked.
+	IsRefused(ctx context.Context, a *model.Account) bool
 }
 
 // Config is what a Receiver is made of. Only MaxUnclaimed is optional.
 type Config struct {
 	Store    *Store
 	Provider Provider
-	Links    Links
-	Profiles connect.Profiles
+	Intake   *intake.Service
+	Accounts Accounts
+	Profiles intake.Profiles
 	// ClientSecrets returns the secrets with which a provider may sign.
 	ClientSecrets func(context.Context, *integration.Integration) ([]model.Secret, error)
-	// Discard revokes a grant, unless an account holds it.
-	Discard func(context.Context, model.Import) error
 	// Require returns an error if some node of the cluster lacks a feature.
 	Require func(feature.Feature) error
 	// Quiet reports whether the cluster was restored, and must not contact providers.
@@ -57,14 +58,13 @@ type Receiver struct {
 	cfg    Config
 	store  *Store
 	limits *limits
-	clock  *clock.Watch
 }
 
 // NewReceiver returns a Receiver. It starts nothing.
 func NewReceiver(c Config) *Receiver {
 	c.PublicURL = strings.TrimSuffix(c.PublicURL, "/")
 	c.MaxUnclaimed = cmp.Or(c.MaxUnclaimed, MaxUnclaimed)
-	return &Receiver{cfg: c, store: c.Store, limits: newLimits(), clock: clock.New()}
+	return &Receiver{cfg: c, store: c.Store, limits: newLimits()}
 }
 
 // Request is a browser's request to the callback address of an integration.
@@ -124,7 +124,8 @@ type arrival struct {
 	in        *integration.Integration
 	address   string // the integration's own callback address
 	wasProbed bool
-	state     state // zero: the request has none
+	extension string // the parameter extensionParam
+	state     state  // zero: the request has none
 	variables map[string]string
 	facts     map[string]string
 	returnURL *url.URL // the provider's page; nil: there is none
@@ -142,7 +143,9 @@ func (rc *Receiver) Receive(ctx context.Context, req Request) (Result, bool) {
 	}
 	a := &arrival{Request: req, in: in, address: rc.cfg.PublicURL + integration.CallbackPath + url.PathEscape(in.ID), wasProbed: req.Query.Has(cookieProbe)}
 	a.Query = maps.Clone(req.Query)
+	a.extension = a.Query.Get(extensionParam)
 	a.Query.Del(cookieProbe)
+	a.Query.Del(extensionParam)
 	result := rc.receive(ctx, a)
 	result.Integration = in
 	switch result.Outcome {
@@ -156,14 +159,16 @@ func (rc *Receiver) Receive(ctx context.Context, req Request) (Result, bool) {
 }
 
 func (rc *Receiver) receive(ctx context.Context, a *arrival) Result {
-	if reason := rc.whyUnavailable(a.in); reason != "" {
+	// A visit needs nothing from the provider, so it goes on while the integration is paused or refused.
+	reason := rc.whyUnavailable(a.in)
+	if allowsVisits := reason == reasonPaused || reason == reasonMisconfigured; reason != "" && !(allowsVisits && a.mayBeVisit()) {
 		return Result{Outcome: OutcomeUnavailable, Reason: reason}
 	}
 	if refusal := rc.verify(ctx, a); refusal.Outcome != "" {
 		return refusal
 	}
 	if a.Framed {
-		return Result{Outcome: OutcomeFramed, Location: a.address + "?" + a.Query.Encode()}
+		return Result{Outcome: OutcomeFramed, Location: a.addressAgain()}
 	}
 	if refusal := cmp.Or(a.readState(), a.readError(), a.readParams()); refusal.Outcome != "" {
 		return refusal
@@ -187,6 +192,20 @@ func (rc *Receiver) receive(ctx context.Context, a *arrival) Result {
 
 func invalid(reason string) Result { return Result{Outcome: OutcomeInvalid, Reason: reason} }
 
+const (
+	reasonPaused        = "paused"
+	reasonMisconfigured = "misconfigured"
+)
+
+// addressAgain returns the address of the request, for the browser to come back to.
+func (a *arrival) addressAgain() string {
+	query := maps.Clone(a.Query)
+	if a.extension != "" {
+		query.Set(extensionParam, a.extension)
+	}
+	return a.address + "?" + query.Encode()
+}
+
 // whyUnavailable returns the reason why an integration takes no installs at the moment, or "".
 func (rc *Receiver) whyUnavailable(in *integration.Integration) string {
 	public, err := url.Parse(rc.cfg.PublicURL)
@@ -195,12 +214,12 @@ func (rc *Receiver) whyUnavailable(in *integration.Integration) string {
 		return "public_url_not_https"
 	case rc.cfg.Quiet():
 		return "restored"
-	case in.Broken:
-		return "misconfigured"
-	case in.Pause.Err() != nil:
-		return "paused"
 	case rc.cfg.Require(feature.Installs) != nil:
 		return "upgrade_under_way"
+	case in.Broken:
+		return reasonMisconfigured
+	case in.Pause.Err() != nil:
+		return reasonPaused
 	}
 	return ""
 }
@@ -224,9 +243,15 @@ func (rc *Receiver) verify(ctx context.Context, a *arrival) Result {
 	if err != nil {
 		return rc.unavailable(a, "the signature of an install could not be verified", err)
 	}
-	reason := checkSignature(a.Query, secrets, time.Now())
-	if reason == reasonSignatureExpired {
-		if _, _, err := rc.store.load(idOf(a.in.ID, a.code())); err == nil {
+	now := time.Now()
+	reason := checkSignature(a.Query, secrets, now)
+	switch {
+	case reason == "" && a.Framed:
+		a.extension = extend(a.Query, secrets[0], now.Add(connect.FlowTTL))
+	case reason == reasonSignatureExpired && isExtended(a.Query, a.extension, secrets, now):
+		return Result{}
+	case reason == reasonSignatureExpired:
+		if _, _, err := rc.store.records.Load(idOf(a.in.ID, a.code())); err == nil {
 			return Result{} // The code has arrived in time, and the page is loaded again to learn its outcome.
 		}
 	}
@@ -304,16 +329,23 @@ func (a *arrival) probeCookie() Result {
 		return Result{Outcome: OutcomeBrowser}
 	}
 	a.Query.Set(cookieProbe, "1")
-	return Result{Outcome: OutcomeRedirect, Location: a.address + "?" + a.Query.Encode(), Cookie: model.NewSecret(newCookie())}
+	return Result{Outcome: OutcomeRedirect, Location: a.addressAgain(), Cookie: model.NewSecret(newCookie())}
 }
 
-// start sends the browser to the provider with a state.
+// start sends the browser to the provider with a state, unless the request is only a visit.
 func (rc *Receiver) start(ctx context.Context, a *arrival) Result {
 	if !rc.limits.admitsStart(a.in.ID) {
 		return Result{Outcome: OutcomeLimited}
 	}
 	if !isCookie(a.Cookie) {
 		a.Cookie = newCookie()
+	}
+	account := rc.accountOfShop(ctx, a)
+	if account != nil && a.mayBeVisit() && rc.isConnected(ctx, a.in, account) {
+		return rc.visit(ctx, a, account)
+	}
+	if reason := rc.whyUnavailable(a.in); reason != "" {
+		return Result{Outcome: OutcomeUnavailable, Reason: reason}
 	}
 	a.state = state{Random: rand.Text(), ExpiresAt: time.Now().Add(connect.FlowTTL).Unix(), Authorized: a.returnURL == nil, Params: map[string]string{}}
 	for _, param := range a.in.Entry.CallbackVariables {
@@ -325,7 +357,7 @@ func (rc *Receiver) start(ctx context.Context, a *arrival) Result {
 		result.Location = withParams(*a.returnURL, url.Values{"state": {encoded}})
 		return result
 	}
-	request := a.authorization()
+	request := a.authorization(account)
 	request.State = encoded
 	var err error
 	if result.Location, _, err = rc.cfg.Provider.Authorize(ctx, request); err != nil {
@@ -334,13 +366,16 @@ func (rc *Receiver) start(ctx context.Context, a *arrival) Result {
 	return result
 }
 
-// authorization returns the authorization request to which the code belongs.
-func (a *arrival) authorization() model.AuthorizationRequest {
+// authorization returns the authorization request to which the code belongs. It keeps the scopes of the shop's
+// account, which may be nil.
+func (a *arrival) authorization(account *intake.Match) model.AuthorizationRequest {
 	entry := &a.in.Entry
-	r := model.AuthorizationRequest{
-		Integration: a.in.ID, Variables: a.variables, RedirectURI: a.address,
-		Scopes: entry.ScopesFor(catalog.ScopeQuery{Use: catalog.ForLink, Integration: a.in.Scopes}),
+	scopes := entry.ScopesFor(catalog.ScopeQuery{Use: catalog.ForLink, Integration: a.in.Scopes})
+	if account != nil {
+		had := catalog.ScopeQuery{Use: catalog.ForLink, Named: scopes, Requested: account.Scopes.Requested, Granted: account.Scopes.Granted}
+		scopes = intake.Union(scopes, entry.ScopesFor(had))
 	}
+	r := model.AuthorizationRequest{Integration: a.in.ID, Variables: a.variables, RedirectURI: a.address, Scopes: scopes}
 	if a.state.Authorized {
 		a.state.bind(&r, entry, a.Cookie)
 	} else if entry.ConnectBy == catalog.ByInstallation { // The provider has asked for the consent by itself.

@@ -5,15 +5,10 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
-	"errors"
-	"fmt"
-	"strings"
 	"time"
 
 	"github.com/grantd/grantd/cluster/feature"
-	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/time/retry"
 )
 
 const (
@@ -32,12 +27,13 @@ const (
 type step string
 
 const (
-	stepExchanging step = "exchanging" // The code is recorded, and may have been sent.
-	stepFailed     step = "failed"     // The code has brought no grant.
-	stepPlacing    step = "placing"    // The grant is stored, and an existing account may need its tokens.
-	stepWaiting    step = "waiting"    // A link can claim the install.
-	stepClaimed    step = "claimed"    // A link has the grant.
-	stepExpired    step = "expired"    // Nobody gets the grant. Tokens remain until the sweep has disposed of them.
+	stepExchanging  step = "exchanging"  // The code is recorded, and may have been sent.
+	stepFailed      step = "failed"      // The code has brought no grant.
+	stepIdentifying step = "identifying" // The grant may have invalidated tokens, and nobody knows whose. No link can claim it.
+	stepPlacing     step = "placing"     // The grant is stored, and an existing account may need its tokens.
+	stepWaiting     step = "waiting"     // A link can claim the install.
+	stepClaimed     step = "claimed"     // A link has the grant.
+	stepExpired     step = "expired"     // Nobody gets the grant. Tokens remain until the sweep has disposed of them.
 )
 
 // record is an install in the store.
@@ -60,6 +56,8 @@ type record struct {
 	GrantID  []byte `json:"grant_id,omitempty"`
 	// TakenBy is the existing account that has got the tokens, as tenant/id.
 	TakenBy string `json:"taken_by,omitempty"`
+	// Target is the account, as tenant/id, for which a link or an exchange has obtained a grant in stepIdentifying.
+	Target string `json:"target,omitempty"`
 	// Link is the link that has claimed the install.
 	Link string `json:"link,omitempty"`
 
@@ -87,7 +85,7 @@ func (r *record) hasLostAnswer() bool {
 func (r *record) erase() {
 	r.Details, r.Tokens = nil, nil
 	r.External, r.GrantID = nil, nil
-	r.TakenBy = ""
+	r.TakenBy, r.Target = "", ""
 }
 
 // FeatureRules say which features the records of this package need.
@@ -109,61 +107,11 @@ func idOf(integration, code string) string {
 	return idPrefix + encoding.EncodeToString(hashOf("code", integration, code))
 }
 
-// load reads a record. It returns connect.ErrNoInstall if there is none.
-func (s *Store) load(id string) (*record, uint64, error) {
-	value, rev, err := s.cfg.KV.Get(prefix + id)
-	if errors.Is(err, model.ErrNotFound) {
-		return nil, 0, connect.ErrNoInstall
-	}
-	if err != nil {
-		return nil, 0, err
-	}
-	var r record
-	if err := json.Unmarshal(value, &r); err != nil {
-		return nil, 0, fmt.Errorf("record of an install: %w", err)
-	}
-	return &r, rev, nil
-}
-
-func (s *Store) put(ctx context.Context, id string, rev uint64, r *record) error {
-	value, err := json.Marshal(r)
-	if err != nil {
-		return err
-	}
-	_, err = s.cfg.KV.Put(ctx, prefix+id, rev, value)
-	return err
-}
-
-// change reads a record, has fn change it, and writes it if fn says so. It starts again after a conflict or a write
-// with an unknown outcome, so fn must recognise its own change. It returns the record as it is in the end.
-func (s *Store) change(ctx context.Context, id string, fn func(*record) (write bool, err error)) (r *record, err error) {
-	err = retryWrite(ctx, func() (err error) {
-		var rev uint64
-		if r, rev, err = s.load(id); err != nil {
-			return err
-		}
+// change is [records.Table.Change] without events.
+func (s *Store) change(ctx context.Context, id string, fn func(*record) (write bool, err error)) (*record, error) {
+	r, _, err := s.records.Change(ctx, id, func(r *record) (bool, []model.Event, error) {
 		write, err := fn(r)
-		if err != nil || !write {
-			return err
-		}
-		return s.put(ctx, id, rev, r)
+		return write, nil, err
 	})
 	return r, err
-}
-
-// each calls fn for the records that can be decoded, in order of their ids.
-func (s *Store) each(fn func(id string, r *record) error) error {
-	return s.cfg.KV.Scan(prefix, func(key string, value []byte, _ uint64) error {
-		var r record
-		if json.Unmarshal(value, &r) != nil {
-			return nil // The sweep removes it.
-		}
-		return fn(strings.TrimPrefix(key, prefix), &r)
-	})
-}
-
-// retryWrite calls fn until it succeeds or fails for a lasting reason. It waits for about twenty seconds in all, in
-// which a group can elect a new leader.
-func retryWrite(ctx context.Context, fn func() error) error {
-	return retry.Do(ctx, 12, 10*time.Millisecond, model.IsTemporary, fn)
 }

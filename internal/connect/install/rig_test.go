@@ -14,6 +14,7 @@ import (
 	"github.com/grantd/grantd/envelope"
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/profile"
@@ -57,6 +58,7 @@ func newWorld(t *testing.T, rules catalog.MarketplaceRules) *world {
 }
 
 func (w *world) Integration(id string) (*integration.Integration, bool) { return &w.in, id == w.in.ID }
+func (w *world) All() []*integration.Integration                        { return nil }
 func (w *world) IsRevoked(access.Maker) bool                            { return false }
 func (w *world) Revocations() (jobs.Revocations, error)                 { return w.revocations, nil }
 func (w *world) GrantKey(context.Context) (model.Secret, error)         { return model.NewSecret("key"), nil }
@@ -78,15 +80,18 @@ type node struct {
 func (w *world) node(effects, maxUnclaimed int) *node {
 	n, log := &node{world: w, effectsLeft: effects}, slog.New(slog.DiscardHandler)
 	store := NewStore(StoreConfig{KV: n, Sealer: w.sealer, Integrations: w, Revocations: w.Revocations})
+	admits := intake.New(intake.Config{KV: n, Accounts: nodeAccounts{node: n}, Profiles: w.vault, Integrations: w, Revocations: w.Revocations, Logger: log})
 	n.links = connect.New(connect.Config{
-		KV: n, Sealer: w.sealer, Integrations: w, Authority: w, Accounts: nodeAccounts{node: n}, Profiles: w.vault, Installs: store,
+		KV: n, Sealer: w.sealer, Integrations: w, Authority: w, Accounts: nodeAccounts{node: n}, Intake: admits, Installs: store,
 		PublicURL: "https://grants.test", Logger: log,
 	})
 	n.receiver = NewReceiver(Config{
-		Store: store, Provider: n, Links: n.links, Profiles: w.vault, Discard: nodeAccounts{node: n}.Discard,
+		Store: store, Provider: n, Intake: admits, Profiles: w.vault,
 		Require: func(feature.Feature) error { return nil }, Quiet: func() bool { return false },
 		PublicURL: "https://grants.test", Logger: log, MaxUnclaimed: maxUnclaimed,
 	})
+	admits.Include(store)
+	admits.Include(n.links)
 	return n
 }
 
@@ -157,7 +162,7 @@ type nodeAccounts struct {
 	node *node
 }
 
-type missingAccounts interface{ connect.Accounts }
+type missingAccounts interface{ intake.Accounts }
 
 func (a nodeAccounts) Account(_ context.Context, ref model.Ref) (model.AccountView, error) {
 	a.node.mu.Lock()
@@ -199,6 +204,12 @@ func (a nodeAccounts) Discard(_ context.Context, in model.Import) error {
 func (nodeAccounts) DisconnectForTransfer(context.Context, model.Ref, uint64) (model.AccountView, error) {
 	return model.AccountView{}, model.ErrExists
 }
+
+func (nodeAccounts) ImportNewer(context.Context, model.Import, bool) (model.Imported, error) {
+	return model.Imported{}, nil
+}
+
+func (nodeAccounts) NoteReplaced(context.Context, model.Ref, uint64) error { return nil }
 
 func (nodeAccounts) CheckGrant(context.Context, model.Ref) (model.NoticeResult, error) {
 	return model.NoticeChecking, nil
@@ -246,7 +257,7 @@ func (n *node) installAndClaim(ctx context.Context, code, account string) error 
 	if arrived.Outcome != OutcomeRedirect {
 		return errors.New(string(arrived.Outcome))
 	}
-	result, _, err := n.agree(ctx, queryOf(arrived.Location).Get("install"), account, connect.Options{OnDuplicate: connect.ReconnectDuplicate})
+	result, _, err := n.agree(ctx, queryOf(arrived.Location).Get("install"), account, connect.Options{OnDuplicate: intake.ReconnectDuplicate})
 	if err == nil {
 		_, err = n.confirm(ctx, result)
 	}

@@ -3,13 +3,13 @@ package install
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"time"
 
 	"golang.org/x/time/rate"
 
 	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -30,6 +30,10 @@ type details struct {
 	Renames          bool       `json:"renames,omitempty"`
 	PersonIDs        []personID `json:"person_ids,omitempty"`
 	PersonIncomplete bool       `json:"person_incomplete,omitempty"`
+	PersonUnanswered bool       `json:"person_unanswered,omitempty"`
+	// User is that of the record's Target. IsCopy is set if an account or a link has the tokens.
+	User   string `json:"user,omitempty"`
+	IsCopy bool   `json:"is_copy,omitempty"`
 }
 
 type subject struct {
@@ -50,18 +54,26 @@ type tokens struct {
 	Further map[string]string `json:"further,omitempty"`
 }
 
+// stored is an install with what only a grant in stepIdentifying has.
+type stored struct {
+	connect.Install
+	user   string
+	isCopy bool
+}
+
 func labelOf(id string, field model.Field) model.Label {
 	return model.Label{Tenant: model.SystemTenant, Account: id, Field: field}
 }
 
 // seal puts what an install has brought into its record.
-func (s *Store) seal(ctx context.Context, id string, r *record, install *connect.Install) (err error) {
+func (s *Store) seal(ctx context.Context, id string, r *record, install *stored) (err error) {
 	g := &install.Grant
 	d := details{
+		User: install.user, IsCopy: install.isCopy,
 		Variables: install.Variables, ReceivedAt: install.ReceivedAt, ReturnURL: install.ReturnURL,
 		TokenType: g.TokenType, Scopes: g.Scopes, ExpiresIn: g.ExpiresIn, RefreshExpiresIn: g.RefreshExpiresIn,
 		Facts: g.Facts, Profile: *g.Profile, SecondGrantID: g.SecondID,
-		Subjects: []subject{subject(g.Subject)}, Renames: g.Renames, PersonIncomplete: g.PersonIncomplete,
+		Subjects: []subject{subject(g.Subject)}, Renames: g.Renames, PersonIncomplete: g.PersonIncomplete, PersonUnanswered: g.PersonUnanswered,
 	}
 	for _, alias := range g.Aliases {
 		d.Subjects = append(d.Subjects, subject(alias))
@@ -73,28 +85,31 @@ func (s *Store) seal(ctx context.Context, id string, r *record, install *connect
 	if r.Details, err = s.sealJSON(ctx, labelOf(id, model.FieldInstall), d); err != nil {
 		return err
 	}
+	if install.Spent {
+		return nil
+	}
 	t := tokens{Access: []byte(g.AccessToken.Reveal()), Refresh: []byte(g.RefreshToken.Reveal()), Further: g.Secrets.Reveal()}
 	r.Tokens, err = s.sealJSON(ctx, labelOf(id, model.FieldInstallTokens), t)
 	return err
 }
 
 // unseal is the reverse of seal.
-func (s *Store) unseal(ctx context.Context, id string, r *record) (connect.Install, error) {
+func (s *Store) unseal(ctx context.Context, id string, r *record) (stored, error) {
 	var d details
 	if err := s.openJSON(ctx, labelOf(id, model.FieldInstall), r.Details, &d); err != nil {
-		return connect.Install{}, err
+		return stored{}, err
 	}
 	var t tokens
 	if len(r.Tokens) > 0 {
 		if err := s.openJSON(ctx, labelOf(id, model.FieldInstallTokens), r.Tokens, &t); err != nil {
-			return connect.Install{}, err
+			return stored{}, err
 		}
 	}
 	g := model.Grant{
 		AccessToken: model.NewSecret(string(t.Access)), RefreshToken: model.NewSecret(string(t.Refresh)), Secrets: model.FurtherSecretsOf(t.Further),
 		TokenType: d.TokenType, Scopes: d.Scopes, ExpiresIn: d.ExpiresIn, RefreshExpiresIn: d.RefreshExpiresIn,
 		Facts: d.Facts, Profile: &d.Profile, ID: r.GrantID, SecondID: d.SecondGrantID,
-		Subject: model.Subject(d.Subjects[0]), Renames: d.Renames, PersonIncomplete: d.PersonIncomplete,
+		Subject: model.Subject(d.Subjects[0]), Renames: d.Renames, PersonIncomplete: d.PersonIncomplete, PersonUnanswered: d.PersonUnanswered,
 	}
 	for _, alias := range d.Subjects[1:] {
 		g.Aliases = append(g.Aliases, model.Subject(alias))
@@ -103,10 +118,11 @@ func (s *Store) unseal(ctx context.Context, id string, r *record) (connect.Insta
 		g.PersonIDs = append(g.PersonIDs, model.PersonID(person))
 	}
 	takenBy, _ := model.ParseRef(r.TakenBy) // Without one, it is the zero Ref.
-	return connect.Install{
-		Integration: r.Integration, Variables: d.Variables, Grant: g, ReceivedAt: d.ReceivedAt, ReturnURL: d.ReturnURL,
+	install := connect.Install{
+		Integration: r.Integration, Variables: d.Variables, Grant: g, SentAt: r.SentAt, ReceivedAt: d.ReceivedAt, ReturnURL: d.ReturnURL,
 		Spent: len(r.Tokens) == 0, TakenBy: takenBy,
-	}, nil
+	}
+	return stored{Install: install, user: d.User, isCopy: d.IsCopy}, nil
 }
 
 func (s *Store) sealJSON(ctx context.Context, label model.Label, value any) (model.Sealed, error) {
@@ -128,39 +144,15 @@ func (s *Store) openJSON(ctx context.Context, label model.Label, sealed model.Se
 	return nil
 }
 
-// Reseal seals the installs with the present key of model.SystemTenant, which has the id present. pace limits how many
+// Reseal seals the installs with the present key of model.SystemTenant, if present has its id. pace limits how many
 // are written in a second. left is how many could not be written now.
-func (s *Store) Reseal(ctx context.Context, present uint32, pace *rate.Limiter) (left int, err error) {
-	isOutdated := func(sealed model.Sealed) bool {
-		key, ok := sealed.Key()
-		return ok && key != present
-	}
-	var outdated []string
-	err = s.each(func(id string, r *record) error {
-		if isOutdated(r.Details) || isOutdated(r.Tokens) {
-			outdated = append(outdated, id)
-		}
-		return ctx.Err()
-	})
-	for _, id := range outdated {
-		if err := pace.Wait(ctx); err != nil {
-			return left, err
-		}
-		if _, err := s.change(ctx, id, func(r *record) (bool, error) { return true, s.reseal(ctx, id, r) }); err != nil && !errors.Is(err, connect.ErrNoInstall) {
-			left++
-		}
-	}
-	return left, err
+func (s *Store) Reseal(ctx context.Context, present map[string]uint32, pace *rate.Limiter) (left int, err error) {
+	return s.records.Reseal(ctx, records.Resealing{Sealer: s.cfg.Sealer, Present: present, Pace: pace}, (*record).secrets)
 }
 
-func (s *Store) reseal(ctx context.Context, id string, r *record) (err error) {
-	for field, sealed := range map[model.Field]*model.Sealed{model.FieldInstall: &r.Details, model.FieldInstallTokens: &r.Tokens} {
-		if len(*sealed) == 0 {
-			continue
-		}
-		if *sealed, err = s.cfg.Sealer.Reseal(ctx, labelOf(id, field), *sealed); err != nil {
-			return err
-		}
+func (r *record) secrets(id string) []records.Secret {
+	return []records.Secret{
+		{Label: labelOf(id, model.FieldInstall), Sealed: &r.Details},
+		{Label: labelOf(id, model.FieldInstallTokens), Sealed: &r.Tokens},
 	}
-	return nil
 }

@@ -45,3 +45,25 @@ func checkSignature(query url.Values, secrets []model.Secret, now time.Time) (re
 	}
 	return ""
 }
+
+// A person may click the link in a frame long after the provider has signed its query. The link therefore has grantd's
+// own signature too, which lasts longer.
+
+// extensionParam has the time until which grantd accepts the query, a dot and the signature.
+const extensionParam = "grantd-until"
+
+func extend(query url.Values, secret model.Secret, until time.Time) string {
+	seconds := strconv.FormatInt(until.Unix(), 10)
+	mac := hmac.New(sha256.New, []byte(secret.Reveal()))
+	mac.Write(hashOf("extension", query.Get("hmac"), seconds))
+	return seconds + "." + encoding.EncodeToString(mac.Sum(nil))
+}
+
+func isExtended(query url.Values, extension string, secrets []model.Secret, now time.Time) bool {
+	text, _, _ := strings.Cut(extension, ".")
+	seconds, err := strconv.ParseInt(text, 10, 64)
+	until := time.Unix(seconds, 0)
+	return err == nil && now.Before(until) && slices.ContainsFunc(secrets, func(secret model.Secret) bool {
+		return hmac.Equal([]byte(extension), []byte(extend(query, secret, until)))
+	})
+}

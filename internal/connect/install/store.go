@@ -1,23 +1,24 @@
 package install
 
 import (
-	"bytes"
 	"context"
 	"crypto/subtle"
 	"errors"
-	"slices"
 	"sync/atomic"
 	"time"
 
 	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/connect/intake"
+	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/jobs"
+	"github.com/grantd/grantd/internal/time/clock"
 )
 
 // StoreConfig is what a Store is made of.
 type StoreConfig struct {
-	KV           connect.KV
-	Sealer       connect.Sealer
+	KV           records.KV
+	Sealer       records.Sealer
 	Integrations connect.Integrations
 	// Revocations returns the times of the mass revocations.
 	Revocations func() (jobs.Revocations, error)
@@ -26,6 +27,7 @@ type StoreConfig struct {
 // Store has the installs. It implements connect.Installs, works on any node, and its methods may be called concurrently.
 type Store struct {
 	cfg      StoreConfig
+	records  records.Table[record]
 	counters Counters
 }
 
@@ -40,7 +42,9 @@ type Counters struct {
 }
 
 // NewStore returns a Store.
-func NewStore(c StoreConfig) *Store { return &Store{cfg: c} }
+func NewStore(c StoreConfig) *Store {
+	return &Store{cfg: c, records: records.Table[record]{KV: c.KV, Prefix: prefix, NotFound: connect.ErrNoInstall, Clock: clock.New()}}
+}
 
 // Counters returns the counters, which keep changing.
 func (s *Store) Counters() *Counters { return &s.counters }
@@ -80,7 +84,7 @@ func (s *Store) checkClaimable(r *record) error {
 }
 
 func (s *Store) loadClaimable(id string) (*record, error) {
-	r, _, err := s.load(id)
+	r, _, err := s.records.Load(id)
 	if err != nil {
 		return nil, err
 	}
@@ -93,12 +97,13 @@ func (s *Store) Open(ctx context.Context, id string) (connect.Install, error) {
 	if err != nil {
 		return connect.Install{}, err
 	}
-	return s.unseal(ctx, id, r)
+	install, err := s.unseal(ctx, id, r)
+	return install.Install, err
 }
 
 // CheckBrowser implements connect.Installs.
 func (s *Store) CheckBrowser(id, cookie string) error {
-	r, _, err := s.load(id)
+	r, _, err := s.records.Load(id)
 	if err == nil && !r.isOfBrowser(cookie) {
 		return connect.ErrOtherBrowser
 	}
@@ -134,31 +139,9 @@ func (s *Store) Take(ctx context.Context, id, link string, withTokens bool) erro
 	return err
 }
 
-// EndTokens implements connect.Installs.
-func (s *Store) EndTokens(ctx context.Context, id string) error {
-	r, _, err := s.load(id)
-	if err != nil || len(r.External) == 0 {
-		return err
-	}
-	siblings, err := s.ofExternalAccount(r.External)
-	for _, other := range siblings {
-		err = errors.Join(err, s.eraseTokens(ctx, other.id))
-	}
-	return err
-}
-
-func (s *Store) eraseTokens(ctx context.Context, id string) error {
-	_, err := s.change(ctx, id, func(r *record) (bool, error) {
-		hadTokens := len(r.Tokens) > 0
-		r.Tokens = nil
-		return hadTokens, nil
-	})
-	return err
-}
-
 // IsTakenBy implements connect.Installs.
 func (s *Store) IsTakenBy(id, link string) (bool, error) {
-	r, _, err := s.load(id)
+	r, _, err := s.records.Load(id)
 	if errors.Is(err, connect.ErrNoInstall) {
 		return false, nil
 	}
@@ -197,7 +180,7 @@ func (s *Store) summarise(ctx context.Context, id string, r *record) (Summary, e
 func (s *Store) List(ctx context.Context, after string, limit int, sees func(integration string) bool) ([]Summary, error) {
 	var ids []string
 	records := map[string]*record{}
-	err := s.eachClaimable(func(id string, r *record) error {
+	err := s.eachClaimable(func([]byte) bool { return true }, func(id string, r *record) error {
 		if len(ids) < limit && id > after && sees(r.Integration) {
 			ids = append(ids, id)
 			records[id] = r
@@ -216,25 +199,25 @@ func (s *Store) List(ctx context.Context, after string, limit int, sees func(int
 	return all, nil
 }
 
-// HasUnclaimedGrant reports whether an install that can still be claimed holds one of some grants. A grant of the
-// integration whose person is not known counts too. It reads this node's copy of the installs.
-func (s *Store) HasUnclaimedGrant(integration string, grantIDs [][]byte) (held bool, err error) {
-	err = s.eachClaimable(func(_ string, r *record) error {
-		isSame := slices.ContainsFunc(grantIDs, func(id []byte) bool { return bytes.Equal(id, r.GrantID) })
-		mayBeSame := isSame || len(r.GrantID) == 0 && r.Integration == integration
-		held = held || mayBeSame && len(r.Tokens) > 0
+// WaitingGrants implements intake.Place.
+func (s *Store) WaitingGrants(mayMatch func(record []byte) bool) (all []intake.Waiting, err error) {
+	err = s.eachClaimable(mayMatch, func(id string, r *record) error {
+		if len(r.Tokens) > 0 {
+			all = append(all, intake.Waiting{ID: id, Integration: r.Integration, GrantID: r.GrantID})
+		}
 		return nil
 	})
-	return held, err
+	return all, err
 }
 
-// eachClaimable calls fn for each unclaimed install that has not ended.
-func (s *Store) eachClaimable(fn func(id string, r *record) error) error {
+// eachClaimable calls fn for each unclaimed install that has not ended. It leaves out visits.
+func (s *Store) eachClaimable(mayMatch func(record []byte) bool, fn func(id string, r *record) error) error {
 	revocations, err := s.cfg.Revocations()
 	if err != nil {
 		return err
 	}
-	return s.each(func(id string, r *record) error {
+	isWanted := func(id string, value []byte) bool { return !isVisit(id) && mayMatch(value) }
+	return s.records.Each(isWanted, func(id string, r *record) error {
 		if !r.isUnclaimed() || s.hasEnded(r, revocations) {
 			return nil
 		}
@@ -244,7 +227,7 @@ func (s *Store) eachClaimable(fn func(id string, r *record) error) error {
 
 // Delete expires an install at once. Errors are those of [Store.Get].
 func (s *Store) Delete(ctx context.Context, id string, sees func(integration string) bool) error {
-	r, _, err := s.load(id)
+	r, _, err := s.records.Load(id)
 	if err != nil {
 		return err
 	}

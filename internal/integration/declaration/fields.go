@@ -128,6 +128,12 @@ type Fields struct {
 	//
 	// Flag: `day` on which the client secret expires, such as 2027-06-30. grantd warns 14 days ahead
 	ClientSecretExpiresOn string `json:"client_secret_expires_on" clean:"text" maxLength:"10"`
+	// What a link, a claim or an exchange does if it would take the grant of another active account. That happens
+	// where a consent invalidates the earlier tokens, as at Shopify and Zoom. `allow` is the default. With `refuse`,
+	// the other account keeps working, and the request ends as `already_connected` or `account_exists`.
+	//
+	// Flag: `policy` for a consent that would take the grant of another active account: allow (the default) or refuse
+	OnTransfer string `json:"on_transfer" clean:"word" values:"TransferAllow.."`
 	// Settings override fields of the provider's catalogue entry, such as token_url, token_auth_method,
 	// scope_separator and pkce.
 	Settings map[string]json.RawMessage `json:"-" options:"request"`

@@ -74,6 +74,7 @@ func RefusalExamples() map[string]RefusalExample {
 		"old backup":              example(grant, model.ReasonOldBackup, refused, model.RefusalFinal, ""),
 		"may be spent":            example(grant, model.ReasonMayBeSpent, refused, model.RefusalFinal, ""),
 		"revoked":                 example(grant, model.ReasonRevokedAtProvider, refused, model.RefusalFinal, ""),
+		"replaced":                example(grant, model.ReasonGrantReplaced, refused, model.RefusalFinal, ""),
 		"login":                   example(model.KindValuesExchange, refusedValues, refused, model.RefusalFinal, ""),
 		"observed":                example(grant, invalid, refused, model.RefusalConfirmed, "", observed),
 	}

@@ -55,6 +55,7 @@ var causes = map[string]string{
 	"invalid_grant":        "The provider says that the grant has ended. Usually the customer removed your app, changed a password, or did not use it for too long.",
 	"values_refused":       "The provider's API refused the key or password that the customer had entered.",
 	"revoked_at_provider":  "The provider told your application that the grant was revoked, for example because the customer removed your app. The history has the time.",
+	"grant_replaced":       "The same person or shop has consented again, and the provider keeps only the tokens of the latest consent.",
 	"no_refresh_token":     "The access token has ended, and the provider gave no refresh token with which to get another.",
 	"refresh_outcome_lost": "The provider's answer with the new refresh token was lost, and the old one is spent.",
 	"may_be_spent":         "Another account may have used the same refresh token. grantd has not presented it, because that could end the other account's grant.",

@@ -28,6 +28,10 @@ type Installs struct {
 		List(ctx context.Context, after string, limit int, sees func(integration string) bool) ([]install.Summary, error)
 		Delete(ctx context.Context, id string, sees func(integration string) bool) error
 	}
+	// Waiting is an intake.Service.
+	Waiting interface {
+		NoteUninstall(ctx context.Context, integration string)
+	}
 	// Claims is a connect.Connect.
 	Claims interface {
 		ClaimsInstall(link string) bool

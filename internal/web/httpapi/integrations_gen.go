@@ -33,6 +33,7 @@ func storedFieldsOf(n wire.NewIntegration) (spec integration.Spec) {
 	spec.Description = n.Description
 	spec.InstallReturnURL = n.InstallReturnURL
 	spec.ClientSecretExpiresOn = n.ClientSecretExpiresOn
+	spec.OnTransfer = n.OnTransfer
 	return spec
 }
 
@@ -62,5 +63,6 @@ func shownFieldsOf(spec integration.Spec) (info wire.IntegrationInfo) {
 	info.Description = spec.Description
 	info.InstallReturnURL = spec.InstallReturnURL
 	info.ClientSecretExpiresOn = spec.ClientSecretExpiresOn
+	info.OnTransfer = spec.OnTransfer
 	return info
 }

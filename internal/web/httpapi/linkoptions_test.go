@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/internal/web/httpapi/apitest"
@@ -42,7 +43,7 @@ func TestWhoMaySetTheOptionsOfALink(t *testing.T) {
 			t.Fatalf("%s %s: %d %s", c.path, c.body, rec.Code, rec.Body)
 		}
 	}
-	all := connect.Options{OnDuplicate: connect.RefuseDuplicate, ChooseAccount: true, ChooseOrganisation: true, OmitHint: true}
+	all := connect.Options{OnDuplicate: intake.RefuseDuplicate, ChooseAccount: true, ChooseOrganisation: true, OmitHint: true}
 	if n := w.FakeConnect.Created[0]; n.Options != all || n.OfSession || n.AuthorizationParams["hd"] == "" || !slices.Equal(n.Visible, visible) {
 		t.Errorf("the backend has asked for %+v", n)
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/duration"
 	"github.com/grantd/grantd/internal/web/connectpage"
@@ -178,14 +179,14 @@ func linkOf(in wire.NewLink) (connect.NewLink, error) {
 	return n, model.CheckScopes("scopes", in.Scopes)
 }
 
-func onDuplicateOf(value string) (connect.OnDuplicate, error) {
+func onDuplicateOf(value string) (intake.OnDuplicate, error) {
 	switch value {
 	case "", wire.DuplicateAdd:
-		return connect.AddDuplicate, nil
+		return intake.AddDuplicate, nil
 	case wire.DuplicateReconnect:
-		return connect.ReconnectDuplicate, nil
+		return intake.ReconnectDuplicate, nil
 	case wire.DuplicateRefuse:
-		return connect.RefuseDuplicate, nil
+		return intake.RefuseDuplicate, nil
 	}
 	return "", fieldError("on_duplicate", "must be add, reconnect or refuse")
 }

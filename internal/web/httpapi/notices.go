@@ -95,6 +95,7 @@ func (req *request) noticedAccounts(in *wire.RevocationNotice) ([]model.Ref, err
 	if !ok || !req.key.SeesIntegration(of.ID) {
 		return nil, notUsable()
 	}
+	req.a.Installs.Waiting.NoteUninstall(&req.ctx, of.ID)
 	q.Match.Variables = of.Entry.CleanVariables(in.Variables)
 	if err := q.Match.Check(); err != nil { // nothing may be left of a value
 		return nil, err

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/events/feed"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/proxy"
@@ -112,7 +113,10 @@ var sentinels = []sentinel{
 	{model.ErrExists,
 		kind{wire.CodeAccountExists, http.StatusConflict, "Account exists already", 0},
 		"An account of this name exists. Choose another id. After a disconnect, the account can take another integration or type of credential, but never another user."},
-	{connect.ErrDuplicate,
+	{intake.ErrConnectedElsewhere,
+		kind{wire.CodeAlreadyConnected, http.StatusConflict, "Already connected", 0},
+		"Another account has the same account at the provider, and the integration refuses transfers (on_transfer). No account was connected."},
+	{intake.ErrDuplicate,
 		kind{wire.CodeAlreadyConnected, http.StatusConflict, "Already connected", 0},
 		"The person has connected the same account before, and the link refuses duplicates. No account was created. Use the existing one, or make a link with choose_account."},
 	{model.ErrExchangeFailed, kind{wire.CodeExchangeFailed, http.StatusConflict, "The exchange has failed", 0}, ""},
@@ -256,7 +260,7 @@ func fromSentinel(row *sentinel, err error) *problem {
 	if failed, ok := errors.AsType[*proxy.ConnectError](err); ok {
 		p.detail = connectDetail(failed)
 	}
-	if duplicate, ok := errors.AsType[*connect.DuplicateError](err); ok {
+	if duplicate, ok := errors.AsType[*intake.DuplicateError](err); ok {
 		p.account = duplicate.Account.String()
 	}
 	if refusal, ok := errors.AsType[*model.NarrowRefusal](err); ok {

@@ -122,6 +122,9 @@ func (req *request) verifyMessage(in *integration.Integration, r providerwebhook
 
 // applyMessage finds the accounts of a verified message, and applies it to them if it is an uninstall notice.
 func (req *request) applyMessage(in *integration.Integration, m providerwebhook.Message) (wire.VerifiedWebhook, error) {
+	if m.Notice != "" {
+		req.a.Installs.Waiting.NoteUninstall(&req.ctx, in.ID)
+	}
 	found, truncated, err := req.selectedAccounts(in, m.Selectors)
 	if err != nil {
 		return wire.VerifiedWebhook{}, err

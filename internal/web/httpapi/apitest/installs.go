@@ -18,8 +18,10 @@ type fakeInstalls struct{}
 
 // Installs returns the fake parts for installs.
 func Installs() httpapi.Installs {
-	return httpapi.Installs{Receiver: fakeInstalls{}, Store: fakeInstalls{}, Claims: fakeInstalls{}}
+	return httpapi.Installs{Receiver: fakeInstalls{}, Store: fakeInstalls{}, Claims: fakeInstalls{}, Waiting: fakeInstalls{}}
 }
+
+func (fakeInstalls) NoteUninstall(context.Context, string) {}
 
 func (fakeInstalls) Receive(_ context.Context, r install.Request) (install.Result, bool) {
 	return install.Result{Outcome: install.OutcomeRedirect, Location: "https://idp.example/auth"}, r.Integration == "marketplace"

@@ -1,0 +1,171 @@
+package intake
+
+import (
+	"cmp"
+	"errors"
+
+	"github.com/grantd/grantd/internal/model"
+)
+
+// Situation is all that the decision about a grant depends on.
+type Situation struct {
+	// Refusal is set if the request may connect no account, for example because its link was not confirmed.
+	Refusal error
+	// TargetRefusal is set if the target refuses the grant, for example as another person's.
+	TargetRefusal error
+	// Waits is set if a confirmation, a choice or a claim must come before the grant is stored.
+	Waits bool
+	// IsInstall is set if the grant has come from a marketplace, and has no target yet. IsClaim is set if its link
+	// claims an install.
+	IsInstall, IsClaim bool
+	// CanLend is set if a link can remember that an account has its tokens.
+	CanLend bool
+
+	// HasDuplicate is set if the target would duplicate an account, and the request does not allow that.
+	HasDuplicate, RefusesDuplicate bool
+	ForbidsTransfers               bool
+
+	// Invalidates is set if a consent invalidates the earlier tokens of its external account.
+	Invalidates bool
+	// IsUnidentified is set if the provider has failed to name that external account.
+	IsUnidentified bool
+	// IsOutdated is set if a later consent has invalidated these tokens, or a refresh has spent them.
+	IsOutdated bool
+	// IsLent is set if a repair has given these tokens to an account. IsCopy is set if they belong to an install or
+	// to a link, which decides about them itself.
+	IsLent, IsCopy bool
+	// Previous is the account that has had the external account's tokens until now; nil: there is none.
+	Previous *Previous
+}
+
+// Previous describes the account whose tokens a consent has invalidated, or to which its grant is lent.
+type Previous struct {
+	Role     Role
+	IsActive bool
+	// HasNewerTokens is set if the account seems to have got tokens after these were issued.
+	HasNewerTokens bool
+	// MayBeRepaired is set if the tokens would give the account no access that its application has not asked for.
+	MayBeRepaired bool
+}
+
+// Role says what an account is to a request.
+type Role int
+
+// The roles.
+const (
+	Unrelated Role = iota // It is of another tenant or user, or the request adds an account beside it.
+	Target                // The request names it.
+	Duplicate             // It takes the place of the target.
+)
+
+// Action says where the tokens go.
+type Action int
+
+// The actions.
+const (
+	// Leave does nothing with the tokens. If the grant waits, it keeps them.
+	Leave Action = iota
+	StoreInTarget
+	StoreInDuplicate
+	// Repair gives the tokens to the previous account.
+	Repair
+	// Identify keeps the tokens until the provider names their external account.
+	Identify
+	// Discard revokes the tokens, if that harms no account.
+	Discard
+)
+
+// Decision is what happens to a grant.
+type Decision struct {
+	Action Action
+	// Transfers is set if the previous account must give the tokens up first.
+	Transfers bool
+	// Refusal is the request's error. Without one, the grant either Waits, or the request has connected the account
+	// that has got the tokens, or else the previous account.
+	Refusal error
+	Waits   bool
+}
+
+// Decide says what happens to a grant.
+func Decide(s Situation) Decision {
+	refusal := s.refusal()
+	switch {
+	case refusal != nil:
+		return Decision{Action: s.actionAfter(refusal), Refusal: refusal}
+	case s.Waits && s.mustRepairAtOnce():
+		return Decision{Action: Repair, Waits: true}
+	case s.Waits:
+		return Decision{Action: Leave, Waits: true}
+	case s.previousIsRecipient() && (s.IsLent || s.IsOutdated || s.Previous.HasNewerTokens):
+		return Decision{Action: Leave}
+	case s.IsOutdated, s.IsLent && (!s.IsClaim || s.Previous == nil):
+		return Decision{Action: s.actionAfter(ErrOutdated), Refusal: ErrOutdated}
+	case s.HasDuplicate:
+		return Decision{Action: StoreInDuplicate, Transfers: s.IsLent}
+	}
+	return Decision{Action: StoreInTarget, Transfers: s.IsLent}
+}
+
+// refusal returns why the request connects no account, or nil.
+func (s *Situation) refusal() error {
+	switch {
+	case s.Refusal != nil:
+		return s.Refusal
+	case s.HasDuplicate && s.RefusesDuplicate && !s.Waits:
+		return ErrDuplicate
+	case s.targetRefusesNow():
+		return s.TargetRefusal
+	case s.isForbiddenTransfer():
+		return cmp.Or(s.TargetRefusal, ErrConnectedElsewhere)
+	}
+	return nil
+}
+
+func (s *Situation) isForbiddenTransfer() bool {
+	takesFromAnother := s.Previous != nil && s.Previous.IsActive && s.Previous.Role == Unrelated && !s.IsInstall
+	return s.ForbidsTransfers && takesFromAnother
+}
+
+// targetRefusesNow reports whether the target's refusal ends the request. A request that waits learns of it at its
+// confirmation, unless the person only has to try again.
+func (s *Situation) targetRefusesNow() bool {
+	mayPass := errors.Is(s.TargetRefusal, model.ErrProviderUnavailable)
+	return s.TargetRefusal != nil && !s.HasDuplicate && (!s.Waits || mayPass)
+}
+
+// actionAfter says what happens to the tokens of a request that is refused.
+func (s *Situation) actionAfter(refusal error) Action {
+	hasNewerTokens := s.IsOutdated || s.Previous != nil && s.Previous.HasNewerTokens
+	isRefusedDuplicate := s.HasDuplicate && errors.Is(refusal, ErrDuplicate) && !s.isForbiddenTransfer()
+	switch {
+	case s.IsLent, s.IsCopy:
+		return Leave
+	case s.canRepair():
+		return Repair
+	case s.Invalidates && isRefusedDuplicate && !hasNewerTokens:
+		return StoreInDuplicate
+	case s.Invalidates && s.IsUnidentified:
+		return Identify
+	}
+	return Discard
+}
+
+func (s *Situation) canRepair() bool {
+	hasOwnTokens := !s.IsOutdated && !s.IsLent && !s.IsCopy
+	return hasOwnTokens && s.Previous != nil && s.Previous.MayBeRepaired && !s.Previous.HasNewerTokens
+}
+
+// mustRepairAtOnce reports whether the previous account gets the tokens of a grant that waits. An ordinary link does
+// not lend tokens that it is going to take back: where the entry is wrong about the provider, both grants are valid.
+func (s *Situation) mustRepairAtOnce() bool {
+	if !s.canRepair() {
+		return false
+	}
+	willNotTakeBack := s.Previous.Role != Unrelated || s.TargetRefusal != nil
+	return s.IsInstall || s.IsClaim || s.CanLend && willNotTakeBack
+}
+
+// previousIsRecipient reports whether the request connects the previous account, which works.
+func (s *Situation) previousIsRecipient() bool {
+	return s.Previous != nil && s.Previous.IsActive && s.Previous.Role != Unrelated
+}

@@ -1,0 +1,16 @@
+// Package intake decides what happens to a new grant, and does it. Links, device codes, forms for keys, installs and
+// exchanges only authenticate their caller and obtain the grant. Then they call [Service.Admit]. If the grant has to
+// wait, they keep it, and call Admit again when it is confirmed or dropped.
+//
+// It promises:
+//
+//   - Older tokens never replace newer ones.
+//   - If a consent invalidates the tokens of an account, the account gets the new ones, or an event that says why (I13).
+//   - No two accounts get the same refresh token (I3), and no disconnected account comes back by a repair (I12).
+//   - A grant is not revoked while an account or a waiting grant may depend on it (I9).
+//
+// Where to look: decide.go has the rules, as one pure function. situation.go gathers its input, with the search in
+// find.go and the comparison in compare.go. admit.go carries the decision out, and notify.go tells the accounts that
+// have lost their tokens. lock.go orders the consents of one external account, and waiting.go has what all waiting
+// grants share. ../DESIGN.md has the reasons.
+package intake

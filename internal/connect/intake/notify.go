@@ -1,0 +1,124 @@
+package intake
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/grantd/grantd/internal/connect/records"
+	"github.com/grantd/grantd/internal/integration"
+	"github.com/grantd/grantd/internal/model"
+)
+
+// An entry can be wrong about which tokens a consent invalidates, and clocks about which consent was the last. So an
+// account is not declared broken here. It is told to ask the provider.
+
+// staleGrant is the age at which a waiting grant is checked once it is stored. The app may have been uninstalled.
+const staleGrant = 5 * time.Minute
+
+// notify has the accounts check their tokens that the decision has left in doubt.
+func (a *admission) notify(ctx context.Context, d Decision) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), notifyTimeout)
+	defer cancel()
+	s := &a.situation
+	if a.holder != nil && a.isInDoubt(ctx) {
+		a.check(ctx, a.holder.Ref)
+	}
+	switch p := s.Previous; {
+	case d.Action == Identify && !s.IsInstall:
+		a.check(ctx, a.grant.Ref)
+	case s.Invalidates && s.IsUnidentified && d.Refusal == nil && !s.IsInstall:
+		copied := a.grant
+		copied.IsCopy = true
+		a.identify(ctx, copied)
+		if d.Waits {
+			a.check(ctx, a.grant.Ref)
+		}
+	case a.grant.hasWaited() && a.holder == nil && p != nil && p.HasNewerTokens && !s.IsLent && !s.IsOutdated:
+		a.check(ctx, a.previous.Ref)
+	}
+	for i := range a.matches {
+		if m := &a.matches[i]; a.hasLostTokens(m, d) {
+			a.noteReplaced(ctx, &m.Account)
+		}
+	}
+}
+
+// isInDoubt reports whether the tokens that an account has just got may no longer work.
+func (a *admission) isInDoubt(ctx context.Context) bool {
+	g := &a.grant
+	if !g.hasWaited() || g.Kind() != model.KindOAuth2 {
+		return a.order.overlaps
+	}
+	hasRival := a.situation.Previous != nil && a.situation.Previous.HasNewerTokens
+	return hasRival || time.Since(g.ReceivedAt) > staleGrant || a.hadUninstallSince(ctx, g.Integration, g.SentAt)
+}
+
+// hasLostTokens reports whether an account has to learn of the consent now.
+func (a *admission) hasLostTokens(m *Match, d Decision) bool {
+	hasGotTokens := a.holder != nil && a.holder.Ref == m.Ref || a.grant.IsCopy && a.holder == nil && m.Ref == a.grant.Ref
+	getsTokensLater := d.Waits && m.Likeness == Same && a.roleOf(&m.AccountView) != Unrelated && a.holder == nil
+	// The others were told when the grant arrived. The previous account may have been spared then.
+	wasTold := a.grant.hasWaited() && (a.situation.IsLent || a.situation.IsOutdated || d.Action == Leave)
+	return m.State == model.StateActive && !hasGotTokens && !getsTokensLater && !wasTold
+}
+
+func (s *Service) noteReplaced(ctx context.Context, account *model.Account) {
+	err := records.Persist(ctx, func() error {
+		return s.cfg.Accounts.NoteReplaced(ctx, account.Ref, account.Credential.Generation)
+	})
+	if errors.Is(err, model.ErrEarlierVersion) {
+		s.check(ctx, account.Ref)
+	} else if err != nil && !errors.Is(err, model.ErrNotFound) {
+		s.cfg.Logger.Warn("an account could not be told that a consent has invalidated its tokens", "account", account.Ref.String(), "err", err)
+	}
+}
+
+// check has an account ask the provider whether its tokens work. If that fails, the next refresh shows it.
+func (s *Service) check(ctx context.Context, ref model.Ref) {
+	if _, err := s.cfg.Accounts.CheckGrant(ctx, ref); err != nil && !errors.Is(err, model.ErrNotFound) {
+		s.cfg.Logger.Warn("the grant of an account could not be checked after a consent", "account", ref.String(), "err", err)
+	}
+}
+
+func (s *Service) identify(ctx context.Context, g Grant) {
+	if s.cfg.Identify == nil {
+		return
+	}
+	if err := s.cfg.Identify(ctx, g); err != nil {
+		s.cfg.Logger.Warn("a grant whose holder is not known could not be kept; an account may have lost its tokens to it", "integration", g.Integration, "err", err)
+	}
+}
+
+// NoteLostAnswer has the accounts checked whose tokens an exchange without an answer may have invalidated: those of
+// the shop that its variables name, and its target, which may be the zero Ref.
+func (s *Service) NoteLostAnswer(ctx context.Context, in *integration.Integration, target model.Ref, variables map[string]string) error {
+	if !in.ConsentEndsEarlierTokens() {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), notifyTimeout)
+	defer cancel()
+	if target != (model.Ref{}) {
+		s.check(ctx, target)
+	}
+	matches, err := s.AccountsOfShop(ctx, in, "", variables)
+	for i := range matches {
+		if m := &matches[i]; m.State == model.StateActive && m.Ref != target {
+			_, failed := s.cfg.Accounts.CheckGrant(ctx, m.Ref)
+			if !errors.Is(failed, model.ErrNotFound) {
+				err = errors.Join(err, failed)
+			}
+		}
+	}
+	return err
+}
+
+// MayHaveIssued reports whether a token request with this outcome may have made the provider issue tokens.
+func MayHaveIssued(err error) bool {
+	f, ok := errors.AsType[*model.Failure](err)
+	if !ok {
+		return err == nil
+	}
+	isRefusal := f.Status >= 400 && f.Status < 500 && f.Status != 408
+	return f.Sent && !isRefusal
+}

@@ -1,0 +1,73 @@
+package intake
+
+import (
+	"context"
+	"log/slog"
+
+	"github.com/grantd/grantd/cluster/feature"
+	"github.com/grantd/grantd/internal/connect/records"
+	"github.com/grantd/grantd/internal/integration"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/profile"
+	"github.com/grantd/grantd/internal/registry/jobs"
+)
+
+// Accounts are the accounts of the whole cluster. [model.Accounts] describes the methods.
+type Accounts interface {
+	Account(ctx context.Context, ref model.Ref) (model.AccountView, error)
+	Accounts(ctx context.Context, q model.Query) (model.Page, error)
+	Import(ctx context.Context, in model.Import) (a model.AccountView, created bool, err error)
+	ImportNewer(ctx context.Context, in model.Import, trial bool) (model.Imported, error)
+	Edit(ctx context.Context, ref model.Ref, e model.Edit) (model.AccountView, error)
+	Discard(ctx context.Context, in model.Import) error
+	Disconnect(ctx context.Context, ref model.Ref, revoke model.Revoke) (model.AccountView, error)
+	DisconnectForTransfer(ctx context.Context, ref model.Ref, generation uint64) (model.AccountView, error)
+	CheckGrant(ctx context.Context, ref model.Ref) (model.NoticeResult, error)
+	NoteReplaced(ctx context.Context, ref model.Ref, generation uint64) error
+}
+
+// Profiles opens and finds the profiles of accounts. A profile.Vault is one.
+type Profiles interface {
+	Open(ctx context.Context, a *model.Account) (model.Profile, error)
+	Keys(ctx context.Context, f profile.Filter) ([][]byte, error)
+	Fingerprint(ctx context.Context, p model.Profile, scope ...string) ([]byte, error)
+}
+
+// Integrations looks up integrations, without blocking. An integrations.Store is one.
+type Integrations interface {
+	Integration(id string) (*integration.Integration, bool)
+	All() []*integration.Integration
+}
+
+// Config is what a Service is made of.
+type Config struct {
+	KV           records.KV
+	Accounts     Accounts
+	Profiles     Profiles
+	Integrations Integrations
+	// Revocations returns the times of the mass revocations.
+	Revocations func() (jobs.Revocations, error)
+	// Require returns an error if some node of the cluster lacks a feature; nil: none does.
+	Require func(feature.Feature) error
+	// Identify keeps a grant whose external account is not known, asks the provider for a while, and admits the grant
+	// again with a refusal. It may be nil.
+	Identify func(context.Context, Grant) error
+	Logger   *slog.Logger
+}
+
+// Service admits new grants. All its state is in the replicated store, and its methods may be called concurrently.
+type Service struct {
+	cfg    Config
+	places []Place
+}
+
+// New returns a Service. It starts nothing.
+func New(c Config) *Service { return &Service{cfg: c} }
+
+// integration returns an integration. One that was deleted has no settings.
+func (s *Service) integration(id string) *integration.Integration {
+	if in, exists := s.cfg.Integrations.Integration(id); exists {
+		return in
+	}
+	return &integration.Integration{ID: id}
+}

@@ -1,0 +1,313 @@
+package intake
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/grantd/grantd/cluster/feature"
+	"github.com/grantd/grantd/internal/connect/records"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/profile"
+)
+
+const (
+	// searchTimeout bounds the search in all shards, so that a shard without a leader leaves time to store the grant.
+	searchTimeout = 8 * time.Second
+	// clockMargin is how far the clocks of two nodes may differ.
+	clockMargin = 5 * time.Second
+)
+
+var errOtherShop = &model.Unavailable{
+	Err: model.ErrOtherIdentity, Reason: "the install is of another external account than the account has; a link with allow_other_identity accepts that",
+}
+
+func (g *Grant) external() External {
+	e := External{Variables: g.Variables, Facts: g.Facts}
+	if g.Profile != nil {
+		e.Profile = *g.Profile
+	}
+	if e.Profile.Undecided { // Its organisations are only candidates.
+		e.Profile.Organisations = nil
+	}
+	return e
+}
+
+// hasFailedLookup reports whether a request for the grant's person or profile has failed.
+func (g *Grant) hasFailedLookup() bool {
+	person := g.Identity.Person()
+	return person.Incomplete || person.Unanswered || g.Profile != nil && g.Profile.Incomplete
+}
+
+// invalidates reports whether the grant's consent has invalidated the earlier tokens of its external account. A
+// short-lived token without a holder is of one member of staff, and leaves the shop's own tokens alone.
+func (a *admission) invalidates() bool {
+	g := &a.grant
+	hasTokens := !model.RootTokenOf(g.Credential).IsZero()
+	isShortLived := hasTokens && model.RefreshTokenOf(g.Credential).IsZero() && !g.ExpiresAt.IsZero()
+	isOfStaff := isShortLived && g.external().Profile.Holder.ID == "" && NamesShop(a.integration)
+	return a.integration.ConsentEndsEarlierTokens() && g.Kind() == model.KindOAuth2 && !isOfStaff
+}
+
+func (a *admission) isIdentified() bool {
+	return profile.HasIDs(a.grant.external().Profile) || shopName(a.integration, a.grant.Variables) != nil
+}
+
+// mayHaveDuplicate reports whether the request cares about duplicates, and the provider has said enough to find one.
+func (a *admission) mayHaveDuplicate() bool {
+	p := a.grant.external().Profile
+	if a.request.OnDuplicate == AddDuplicate || !profile.HasIDs(p) || p.Undecided || isEnded(a.request.Refusal) {
+		return false
+	}
+	lacksOrganisations := len(a.integration.Entry.OrganisationID) > 0 && len(p.Organisations) == 0
+	return !p.Incomplete || p.Holder.ID != "" && !lacksOrganisations
+}
+
+// gather finds the accounts that the grant concerns, and describes the situation.
+func (a *admission) gather(ctx context.Context) error {
+	g, r, s := &a.grant, &a.request, &a.situation
+	*s = Situation{
+		Refusal: r.Refusal, Waits: r.Waits, IsInstall: g.isInstall(), IsClaim: r.IsClaim,
+		CanLend:          !r.OffersChoice && (a.cfg.Require == nil || a.cfg.Require(feature.LentGrants) == nil),
+		RefusesDuplicate: r.OnDuplicate == RefuseDuplicate, ForbidsTransfers: a.integration.ForbidsTransfers(),
+		Invalidates: a.invalidates(), IsUnidentified: !a.isIdentified() && g.hasFailedLookup() && g.Answer != nil && !g.hasWaited(),
+		IsOutdated: a.order.isOutdated, IsLent: g.Loan != nil, IsCopy: g.IsCopy,
+	}
+	if err := a.findMatches(ctx); err != nil {
+		return err
+	}
+	isPlainImport := len(a.matches) == 0 && !g.hasWaited() && !r.Waits && r.Refusal == nil && !a.mayHaveDuplicate()
+	if needsTarget := !g.isInstall() && (!isPlainImport || s.IsLent || r.IsClaim); needsTarget {
+		var err error
+		if a.target, err = a.read(ctx, g.Ref); err != nil {
+			return err
+		}
+	}
+	// A later consent may have invalidated the tokens before the provider was asked whose they are.
+	if s.Invalidates && g.hasWaited() && !a.isIdentified() && g.hasFailedLookup() && a.target != nil {
+		s.IsOutdated = mayHaveLaterTokens(&a.target.Account, g)
+	}
+	if err := cmp.Or(a.findPrevious(ctx), a.findDuplicate(ctx)); err != nil {
+		return err
+	}
+	s.HasDuplicate = a.duplicate != nil
+	return cmp.Or(a.describePrevious(), a.describeReconnected(ctx), a.askTarget(ctx))
+}
+
+// describeReconnected finds the recipient of a grant that has waited through an uninstall, if its holder may have
+// connected it again since. That account keeps its tokens, because the waiting ones may be invalid.
+func (a *admission) describeReconnected(ctx context.Context) error {
+	g, recipient := &a.grant, cmp.Or(a.duplicate, a.target)
+	if a.previous != nil || recipient == nil || !g.hasWaited() || a.roleOf(recipient) == Unrelated {
+		return nil
+	}
+	hasChanged := recipient.State == model.StateActive && recipient.UpdatedAt.After(g.ReceivedAt)
+	if !hasChanged || a.addsScopesTo(&recipient.Account) || !a.hadUninstallSince(ctx, g.Integration, g.SentAt) {
+		return nil
+	}
+	had, err := a.ExternalOf(ctx, &recipient.Account)
+	if err == nil && Compare(&a.integration.Entry, g.external(), had) == Same {
+		a.previous = recipient
+		a.situation.Previous = &Previous{Role: a.roleOf(recipient), IsActive: true, HasNewerTokens: true}
+	}
+	return err
+}
+
+// read returns an account, or nil if there is none.
+func (a *admission) read(ctx context.Context, ref model.Ref) (*model.AccountView, error) {
+	var found model.AccountView
+	err := records.Persist(ctx, func() (err error) {
+		found, err = a.cfg.Accounts.Account(ctx, ref)
+		return err
+	})
+	if errors.Is(err, model.ErrNotFound) {
+		return nil, nil
+	}
+	return &found, err
+}
+
+// findMatches finds the accounts whose tokens the consent may have invalidated, in all tenants.
+func (a *admission) findMatches(ctx context.Context) error {
+	if !a.situation.Invalidates || !a.isIdentified() {
+		return nil
+	}
+	searching, cancel := context.WithTimeout(ctx, searchTimeout)
+	defer cancel()
+	wanted := a.grant.external()
+	for _, in := range a.withSameClient(a.integration) {
+		var found []Match
+		err := records.Persist(searching, func() (err error) {
+			found, err = a.find(searching, a.integration, model.Query{Integration: in.ID}, wanted)
+			return err
+		})
+		if err != nil && a.canSkipSearch() {
+			a.cfg.Logger.Warn("accounts whose tokens a consent has invalidated could not be looked for", "integration", in.ID, "err", err)
+		} else if err != nil {
+			return err
+		}
+		a.matches = append(a.matches, slices.DeleteFunc(found, a.hasOtherKindOfToken)...)
+	}
+	return nil
+}
+
+// canSkipSearch reports whether a failed search must not cost the grant, which nobody could admit again.
+func (a *admission) canSkipSearch() bool {
+	return !a.grant.isInstall() && !a.grant.hasWaited() && !a.situation.ForbidsTransfers
+}
+
+func (a *admission) hasOtherKindOfToken(m Match) bool {
+	had, brought := m.Credential.TokenType, a.grant.TokenType
+	hasOtherType := had != "" && brought != "" && !strings.EqualFold(had, "bearer") && !strings.EqualFold(had, brought)
+	isOfStaff := NamesShop(a.integration) && m.Profile.Holder.ID == "" && isShortLived(&m.Account)
+	return m.Kind != model.KindOAuth2 || hasOtherType || isOfStaff
+}
+
+// findPrevious finds the account that has had the external account's tokens.
+func (a *admission) findPrevious(ctx context.Context) (err error) {
+	newest := Newest(slices.DeleteFunc(slices.Clone(a.matches), func(m Match) bool {
+		isCertain := m.Likeness == Same && m.Integration == a.grant.Integration
+		return !isCertain || !a.wasWorking(&m)
+	}))
+	if loan := a.grant.Loan; loan != nil && (newest == nil || !a.situation.IsOutdated) {
+		a.previous, err = a.read(ctx, loan.Ref())
+	} else if newest != nil {
+		a.previous = &newest.AccountView
+	}
+	return err
+}
+
+// wasWorking reports whether an account worked until the consent. A reinstall also repairs what an uninstall has broken.
+func (a *admission) wasWorking(m *Match) bool {
+	hasFailedSince := m.Reason != model.ReasonRevokedAtProvider && m.UpdatedAt.After(a.grant.SentAt.Add(-clockMargin))
+	return m.State == model.StateActive || hasFailedSince || a.grant.isInstall()
+}
+
+// findDuplicate finds the account that the target would duplicate. It prefers the previous account, and then one
+// whose credential no longer works.
+func (a *admission) findDuplicate(ctx context.Context) error {
+	g := &a.grant
+	isNew := a.target == nil || a.target.State == model.StateDisconnected
+	mayReplaceTarget := isNew || g.Loan != nil && a.target.State != model.StateActive
+	if p := a.previous; p != nil && mayReplaceTarget && !isEnded(a.request.Refusal) && a.mayBeDuplicate(p) {
+		a.duplicate = p
+		return nil
+	}
+	if !isNew || !a.mayHaveDuplicate() {
+		return nil
+	}
+	var found []Match
+	err := records.Persist(ctx, func() (err error) {
+		q := model.Query{Tenant: g.Ref.Tenant, Integration: g.Integration, Match: model.Match{User: g.User, Shared: g.User == ""}}
+		found, err = a.find(ctx, a.integration, q, g.external())
+		return err
+	})
+	for i := range found {
+		m := &found[i]
+		// A consent that adds no organisation only repeats one of the person's earlier ones.
+		addsNothing := len(g.Profile.Organisations) == 0 && m.Profile.Holder.ID == g.Profile.Holder.ID
+		isPreferred := a.duplicate == nil || m.State == model.StateNeedsReauth && a.duplicate.State != model.StateNeedsReauth
+		if (m.Likeness == Same || addsNothing) && a.mayBeDuplicate(&m.AccountView) && isPreferred {
+			a.duplicate = &m.AccountView
+		}
+	}
+	return err
+}
+
+func (a *admission) mayBeDuplicate(other *model.AccountView) bool {
+	return other.Ref != a.grant.Ref && other.State != model.StateDisconnected && mayConnect(&a.grant, &a.request, other)
+}
+
+// mayConnect reports whether an account is the target of a request, or may take its place.
+func mayConnect(g *Grant, r *Request, a *model.AccountView) bool {
+	isOfUser := a.Tenant == g.Ref.Tenant && a.User == g.User && !a.UserUnknown
+	isVisible := len(r.Visible) == 0 || slices.Contains(r.Visible, a.ID)
+	isAlike := a.Integration == g.Integration && a.Kind == g.Kind()
+	return isOfUser && isAlike && (a.Ref == g.Ref || r.OnDuplicate != AddDuplicate && isVisible)
+}
+
+func (a *admission) roleOf(account *model.AccountView) Role {
+	switch {
+	case account.Ref == a.grant.Ref && mayConnect(&a.grant, &a.request, account):
+		return Target
+	case a.duplicate != nil && account.Ref == a.duplicate.Ref:
+		return Duplicate
+	}
+	return Unrelated
+}
+
+func (a *admission) describePrevious() error {
+	p, g := a.previous, &a.grant
+	if p == nil {
+		return nil
+	}
+	revocations, err := a.cfg.Revocations()
+	if err != nil {
+		return err
+	}
+	// A mass revocation spares an account that is connected after it has begun (I12).
+	mayBeRevoked := isRevoked(a.request.Refusal) || revocations.Last(p.Ref, p.Integration).After(g.SentAt)
+	isAnotherTenants := p.Tenant != g.Ref.Tenant && !g.isInstall()
+	role := a.roleOf(p)
+	a.situation.Previous = &Previous{
+		Role: role, IsActive: p.State == model.StateActive,
+		HasNewerTokens: hasLaterTokens(&p.Account, g) && (role != Target || g.hasWaited()),
+		MayBeRepaired:  !mayBeRevoked && !(isAnotherTenants && a.addsScopesTo(&p.Account)),
+	}
+	return nil
+}
+
+func (a *admission) addsScopesTo(account *model.Account) bool {
+	had := account.Scopes.Granted
+	if had == nil { // An import has not said which they are.
+		had = slices.Concat(account.Scopes.Requested, a.integration.Scopes)
+	}
+	had = a.integration.Entry.Granted(had, a.grant.Scopes)
+	return slices.ContainsFunc(a.grant.Scopes, func(scope string) bool { return !slices.Contains(had, scope) })
+}
+
+// hasLaterTokens finds the later tokens that lock.go does not know of: those of an import, or of a node of an earlier
+// version. They expire later, unless the provider has shortened their lifetime in between.
+func hasLaterTokens(a *model.Account, g *Grant) bool {
+	expiriesAreKnown := !g.ExpiresAt.IsZero() && !a.Credential.ExpiryAssumed
+	hasChanged := a.State == model.StateActive && !a.UpdatedAt.Before(g.ReceivedAt)
+	return hasChanged && expiriesAreKnown && a.Credential.ExpiresAt.After(g.ExpiresAt)
+}
+
+// mayHaveLaterTokens also counts tokens that the provider has issued while the answer with the grant was on its way.
+func mayHaveLaterTokens(a *model.Account, g *Grant) bool {
+	earliest := *g
+	earliest.ReceivedAt, earliest.ExpiresAt = g.SentAt, g.ExpiresAt.Add(g.SentAt.Sub(g.ReceivedAt))
+	hasTheseTokens := a.Credential.ExpiresAt.Equal(g.ExpiresAt)
+	return !g.ExpiresAt.IsZero() && !hasTheseTokens && hasLaterTokens(a, &earliest)
+}
+
+// askTarget finds out whether the target would refuse the grant, if more than its own import depends on that.
+func (a *admission) askTarget(ctx context.Context) error {
+	g, s := &a.grant, &a.situation
+	matters := s.IsClaim || s.Waits && (s.Previous != nil || g.hasFailedLookup()) || s.IsLent
+	hasTokens := s.IsLent && s.previousIsRecipient()
+	if a.target == nil || !matters || hasTokens || s.Refusal != nil || s.HasDuplicate {
+		return nil
+	}
+	if s.IsClaim && !g.AllowOtherIdentity {
+		had, err := a.ExternalOf(ctx, &a.target.Account)
+		if err != nil {
+			return err
+		}
+		if a.target.Integration == g.Integration && isElsewhere(&a.integration.Entry, had, g.external()) {
+			s.TargetRefusal = errOtherShop
+			return nil
+		}
+	}
+	err := records.Persist(ctx, func() error {
+		_, err := a.cfg.Accounts.ImportNewer(ctx, g.Import, true)
+		return err
+	})
+	if isAccountsRefusal(err) {
+		s.TargetRefusal, err = err, nil
+	}
+	return err
+}

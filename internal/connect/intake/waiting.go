@@ -1,0 +1,158 @@
+package intake
+
+import (
+	"bytes"
+	"context"
+	"encoding/base64"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/grantd/grantd/internal/model"
+)
+
+// Grants wait in links and in installs. This file has what must not overlook either.
+
+// Waiting describes a grant that no account has, and that one may still get.
+type Waiting struct {
+	// ID is unique among the grants of all places.
+	ID, Integration string
+	// GrantID is empty if the provider has not named the grant's person.
+	GrantID []byte
+	// Target and User say for whom a link holds the grant.
+	Target model.Ref
+	User   string
+}
+
+// Place is where grants wait.
+type Place interface {
+	// WaitingGrants reads this node's copy of the store. It may skip a record for whose JSON mayMatch returns false.
+	WaitingGrants(mayMatch func(record []byte) bool) ([]Waiting, error)
+}
+
+// Include adds a place, before the first call of any other method. A place must come before those to which it
+// passes its grants on.
+func (s *Service) Include(p Place) { s.places = append(s.places, p) }
+
+func (s *Service) anyWaiting(mayMatch func(record []byte) bool, matches func(*Waiting) bool) (bool, error) {
+	for _, place := range s.places {
+		all, err := place.WaitingGrants(mayMatch)
+		if err != nil {
+			return false, err
+		}
+		if slices.ContainsFunc(all, func(w Waiting) bool { return matches(&w) }) {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
+// IsAwaited reports whether a waiting grant has one of some ids. Unless integration is empty, a grant of it whose
+// person is not known counts too.
+func (s *Service) IsAwaited(integration string, grantIDs [][]byte) (bool, error) {
+	var texts [][]byte
+	for _, id := range grantIDs {
+		texts = append(texts, base64.StdEncoding.AppendEncode(nil, id))
+	}
+	mayMatch := func(record []byte) bool {
+		return integration != "" || slices.ContainsFunc(texts, func(text []byte) bool { return bytes.Contains(record, text) })
+	}
+	return s.anyWaiting(mayMatch, func(w *Waiting) bool {
+		if len(w.GrantID) == 0 {
+			return w.Integration == integration
+		}
+		return slices.ContainsFunc(grantIDs, func(id []byte) bool { return bytes.Equal(id, w.GrantID) })
+	})
+}
+
+// mayBeSame reports whether revoking a grant could invalidate a waiting one. If the provider does not name its users,
+// that is assumed of two grants for one account or one user.
+func (g *Grant) mayBeSame(w *Waiting) bool {
+	switch {
+	case w.ID == g.WaitsIn:
+		return false
+	case len(g.GrantID) > 0 && len(w.GrantID) > 0:
+		return bytes.Equal(g.GrantID, w.GrantID)
+	}
+	isOfTenant := g.Ref.Tenant == w.Target.Tenant && g.Integration == w.Integration
+	return isOfTenant && (g.Ref == w.Target || g.User != "" && g.User == w.User)
+}
+
+// Revoke hands a grant that nobody gets over to be revoked, which spares a grant that an account holds. It returns
+// false and does nothing if a waiting grant may be the same: a person who has consented twice and confirms the second
+// consent must not lose it.
+func (s *Service) Revoke(ctx context.Context, g Grant) (isHandedOver bool, err error) {
+	if isAwaited, err := s.anyWaiting(func([]byte) bool { return true }, g.mayBeSame); isAwaited || err != nil {
+		return false, err
+	}
+	err = s.cfg.Accounts.Discard(ctx, g.Import)
+	return err == nil, err
+}
+
+// discard disposes of a refused grant, and reports whether that is done. An account for whose sake the grant was
+// refused counts it, and revokes it only if that is safe.
+func (a *admission) discard(ctx context.Context, refusal error) (isDone bool, err error) {
+	g := a.grant
+	g.Refused = model.RefusedConsentOf(refusal)
+	// Without the grant's id, the revocation could not spare the accounts of the same person (I9).
+	mayBeShared := len(g.GrantID) == 0 && g.Identity.Person().Incomplete && !a.integration.Entry.RevokesSingleTokens()
+	if mayBeShared && g.Refused == "" && !isRevoked(refusal) {
+		g.Refused = model.RefusedUnidentified
+	}
+	switch {
+	case g.isInstall(): // Its revocation could uninstall the app, so package install decides.
+		return false, nil
+	case a.duplicate != nil:
+		g.Ref, g.Refused = a.duplicate.Ref, model.RefusedDuplicate
+		fallthrough
+	case g.Refused != "":
+		err = a.cfg.Accounts.Discard(ctx, g.Import)
+		isDone = err == nil
+	default:
+		if a.request.Reconnects && g.User == "" { // The account may hold the same grant, even if it belongs to a user by now.
+			g.User, err = a.userOf(ctx, g.Ref)
+		}
+		if err == nil {
+			isDone, err = a.Revoke(ctx, g)
+		}
+	}
+	if err != nil && !errors.Is(err, context.Canceled) {
+		a.cfg.Logger.Warn("a grant that no account gets could not be discarded", "account", g.Ref.String(), "err", err)
+	}
+	return isDone, err
+}
+
+func (a *admission) userOf(ctx context.Context, ref model.Ref) (string, error) {
+	account, err := a.read(ctx, ref)
+	if account == nil {
+		return "", err
+	}
+	return account.User, err
+}
+
+// NoteUninstall records that the provider has reported an uninstall or a revocation for an integration. A grant that
+// waits now is checked once it is stored.
+func (s *Service) NoteUninstall(ctx context.Context, integration string) {
+	ctx, cancel := context.WithTimeout(ctx, releaseTimeout)
+	defer cancel()
+	key, err := s.keyOf(ctx, model.Profile{}, "uninstall", integration)
+	if err == nil {
+		err = s.update(ctx, key, func(l *lockRecord) error {
+			now := time.Now().UTC()
+			l.Last, l.KeepUntil = consent{SentAt: now}, now.Add(2*staleGrant)
+			return nil
+		})
+	}
+	if err != nil {
+		s.cfg.Logger.Warn("an uninstall could not be noted for the grants that wait", "integration", integration, "err", err)
+	}
+}
+
+func (s *Service) hadUninstallSince(ctx context.Context, integration string, since time.Time) bool {
+	key, err := s.keyOf(ctx, model.Profile{}, "uninstall", integration)
+	if err != nil {
+		return true
+	}
+	l, _, err := s.load(key)
+	return err != nil || l.Last.SentAt.After(since.Add(-clockMargin))
+}
