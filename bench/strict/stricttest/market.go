@@ -1,0 +1,289 @@
+package stricttest
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/grantd/grantd/bench/strict"
+	"github.com/grantd/grantd/internal/model"
+)
+
+// Mode says what a further consent of the same owner does to their earlier tokens.
+type Mode string
+
+// The modes.
+const (
+	// Independent grants do not affect each other.
+	Independent Mode = "independent"
+	// OneGrant keeps earlier tokens valid, but a revocation reaches all tokens of the owner.
+	OneGrant Mode = "one-grant"
+	// LatestOnly invalidates the owner's earlier tokens, as Zoom does.
+	LatestOnly Mode = "latest-only"
+	// Shops is like LatestOnly, and the host of a request names the owner, as at Shopify.
+	Shops Mode = "shops"
+	// OneToken answers each consent with the same access token, as Slack does for a workspace.
+	OneToken Mode = "one-token"
+)
+
+// Cause says why a grant is no longer valid.
+type Cause string
+
+// The causes.
+const (
+	ByConsent    Cause = "a later consent"
+	ByRevocation Cause = "a revocation"
+	ByUninstall  Cause = "an uninstall"
+)
+
+// Grant is what a [Market] knows about a grant.
+type Grant struct {
+	Name, Owner, Scope string
+	// Code has brought the grant.
+	Code string
+	// Invalidated is empty while the grant is valid. ReplacedBy is the code of the consent that has invalidated it.
+	Invalidated Cause
+	ReplacedBy  string
+
+	tokens strict.Tokens
+}
+
+// Market is a provider that knows which tokens are valid, and whose they are. It takes consents itself, and leaves
+// refreshes to a strict provider, which judges them. Its methods may be called concurrently.
+//
+// A code, a device code or the claim "code" of a session token has the form OWNER.SCOPE.ANYTHING, and needs no
+// authorization request.
+type Market struct {
+	provider *strict.Provider
+	mode     Mode
+
+	mu            sync.Mutex
+	grants        []*Grant
+	sent          map[string]int
+	delays        map[string]time.Duration
+	identityFails time.Time
+}
+
+// MarketClient is the OAuth client of a [Market]. Its secret is MarketClient with "-secret".
+const MarketClient = "demo-basic"
+
+// NewMarket returns a market on a provider that has the demonstration clients.
+func NewMarket(provider *strict.Provider, mode Mode) *Market {
+	return &Market{provider: provider, mode: mode, sent: map[string]int{}, delays: map[string]time.Duration{}}
+}
+
+// Issue returns the tokens of a consent.
+func (m *Market) Issue(code string) (strict.Tokens, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	owner, rest, _ := strings.Cut(code, ".")
+	scope, _, _ := strings.Cut(rest, ".")
+	if m.sent[code]++; m.sent[code] > 1 {
+		return strict.Tokens{}, fmt.Errorf("the code %s was used before", code)
+	}
+	for _, g := range m.grants {
+		switch {
+		case g.Owner != owner || g.Invalidated != "":
+		case m.mode == OneToken:
+			return g.tokens, nil
+		case m.mode == LatestOnly, m.mode == Shops:
+			m.invalidate(g, ByConsent)
+			g.ReplacedBy = code
+		}
+	}
+	tokens, err := m.provider.NewGrant(MarketClient, owner, strings.Fields(scope))
+	if m.mode == OneToken {
+		tokens.RefreshToken = model.Secret{}
+	}
+	m.grants = append(m.grants, &Grant{Name: tokens.Grant, Owner: owner, Scope: scope, Code: code, tokens: tokens})
+	return tokens, err
+}
+
+func (m *Market) invalidate(g *Grant, cause Cause) {
+	if g.Invalidated == "" {
+		g.Invalidated = cause
+		_ = m.provider.Revoke(g.Name) // The provider has made the grant.
+	}
+}
+
+// Uninstall invalidates all grants of an owner.
+func (m *Market) Uninstall(owner string) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, g := range m.grants {
+		if g.Owner == owner {
+			m.invalidate(g, ByUninstall)
+		}
+	}
+}
+
+// DelayAnswer makes the answer to a code arrive some time after its tokens are issued.
+func (m *Market) DelayAnswer(code string, by time.Duration) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.delays[code] = by
+}
+
+// FailIdentity makes the requests for the owner of a token fail for a time.
+func (m *Market) FailIdentity(d time.Duration) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.identityFails = time.Now().Add(d)
+}
+
+// IdentityFails reports whether those requests fail now.
+func (m *Market) IdentityFails() bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return time.Now().Before(m.identityFails)
+}
+
+// Grants returns all grants, the oldest first.
+func (m *Market) Grants() (all []Grant) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, g := range m.grants {
+		all = append(all, *g)
+	}
+	return all
+}
+
+// GrantOf returns the grant of a token, or the zero Grant.
+func (m *Market) GrantOf(token string) Grant {
+	name, _, _ := m.provider.GrantOf(model.NewSecret(token))
+	all := m.Grants()
+	if at := slices.IndexFunc(all, func(g Grant) bool { return g.Name == name }); at >= 0 {
+		return all[at]
+	}
+	return Grant{}
+}
+
+// Violations lists the rules that the client has broken. With mayRetry, it may present a refused token again.
+func (m *Market) Violations(mayRetry bool) (all []string) {
+	for _, v := range m.provider.Judge() {
+		if v.Rule != "I4" || !mayRetry {
+			all = append(all, fmt.Sprint(v))
+		}
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for code, times := range m.sent {
+		if times > 1 {
+			all = append(all, "the code "+code+" was sent again")
+		}
+	}
+	return all
+}
+
+// ServeHTTP answers at /token, /device, /me and /revoke.
+func (m *Market) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	_ = r.ParseForm() // A request without a form is refused below.
+	w.Header().Set("Content-Type", "application/json")
+	switch {
+	case r.URL.Path == "/me":
+		m.identify(w, strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer "))
+	case r.URL.Path == "/revoke":
+		m.revoke(m.GrantOf(r.Form.Get("token")))
+	case r.URL.Path == "/device": // The scope stands for what the person is going to enter.
+		writeJSON(w, map[string]any{
+			"device_code": deviceCode(r.Form), "user_code": "ABCD", "verification_uri": "https://market.test/activate", "expires_in": 600, "interval": 1,
+		})
+	case r.Form.Has("refresh_token"):
+		m.refresh(w, r)
+	default:
+		m.consent(w, r.Form.Get("code")+r.Form.Get("device_code")+codeInSessionToken(r.Form.Get("subject_token")))
+	}
+}
+
+// DeviceScope begins the scope with which a test says who enters the user code of a device. A code follows, with
+// a comma for each space.
+const DeviceScope = "device:"
+
+func deviceCode(form url.Values) string {
+	for scope := range strings.FieldsSeq(form.Get("scope")) {
+		if code, ok := strings.CutPrefix(scope, DeviceScope); ok {
+			return strings.ReplaceAll(code, ",", " ")
+		}
+	}
+	return ""
+}
+
+func codeInSessionToken(token string) string {
+	parts := strings.Split(token, ".")
+	if len(parts) != 3 {
+		return ""
+	}
+	payload, _ := base64.RawURLEncoding.DecodeString(parts[1]) // Without a code, the token is refused.
+	var claims struct{ Code string }
+	_ = json.Unmarshal(payload, &claims)
+	return claims.Code
+}
+
+func (m *Market) consent(w http.ResponseWriter, code string) {
+	tokens, err := m.Issue(code)
+	if err != nil || code == "" {
+		http.Error(w, `{"error":"invalid_grant"}`, http.StatusBadRequest)
+		return
+	}
+	m.mu.Lock()
+	delay := m.delays[code]
+	m.mu.Unlock()
+	time.Sleep(delay)
+	answer := map[string]any{"access_token": tokens.AccessToken.Reveal(), "token_type": "Bearer", "scope": strings.Join(tokens.Scopes, " ")}
+	if m.mode != OneToken {
+		answer["refresh_token"] = tokens.RefreshToken.Reveal()
+		answer["expires_in"] = int(tokens.ExpiresIn.Seconds())
+	}
+	writeJSON(w, answer)
+}
+
+func (m *Market) refresh(w http.ResponseWriter, r *http.Request) {
+	passed, err := http.NewRequestWithContext(r.Context(), http.MethodPost, "http://market.test/token", strings.NewReader(r.PostForm.Encode()))
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+		return
+	}
+	passed.Header = r.Header.Clone()
+	answer, err := m.provider.RoundTripper().RoundTrip(passed)
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+		return
+	}
+	defer func() { _ = answer.Body.Close() }()
+	w.WriteHeader(answer.StatusCode)
+	_, _ = io.Copy(w, answer.Body) // The client notices a short answer.
+}
+
+func (m *Market) identify(w http.ResponseWriter, token string) {
+	switch {
+	case m.IdentityFails():
+		http.Error(w, `{"error":"unavailable"}`, http.StatusServiceUnavailable)
+	case !m.provider.TokenLive(model.NewSecret(token)):
+		http.Error(w, `{"error":"invalid_token"}`, http.StatusUnauthorized)
+	default:
+		owner := m.GrantOf(token).Owner
+		writeJSON(w, map[string]any{"id": owner, "host": owner + ".market.test", "email": owner + "@example.com"})
+	}
+}
+
+func (m *Market) revoke(named Grant) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	reachesAll := m.mode != Independent && named.Invalidated == ""
+	for _, g := range m.grants {
+		if g.Name == named.Name || reachesAll && g.Owner == named.Owner {
+			m.invalidate(g, ByRevocation)
+		}
+	}
+}
+
+func writeJSON(w http.ResponseWriter, value any) {
+	_ = json.NewEncoder(w).Encode(value) // The client notices a short answer.
+}

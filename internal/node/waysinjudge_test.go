@@ -1,0 +1,378 @@
+package node_test
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/grantd/grantd/bench/strict/stricttest"
+	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/wire"
+)
+
+// seenAccount is an account as the application sees it, with what the provider knows about its token.
+type seenAccount struct {
+	wire.Account
+	grant stricttest.Grant // zero: the account gives no token
+}
+
+func (a seenAccount) isActive() bool { return a.State == wire.StateActive }
+
+// isNamed reports whether grantd can find the account by its holder. After an import, that takes a while.
+func (a seenAccount) isNamed() bool { return a.Holder != nil || len(a.Organisations) > 0 }
+
+// knowsPerson reports whether grantd can tell the account's person from another.
+func (a seenAccount) knowsPerson() bool { return a.isNamed() || a.Identity == wire.IdentityKnown }
+
+func (a seenAccount) works() bool { return a.grant.Name != "" && a.grant.Invalidated == "" }
+
+// wayJudge compares the accounts before and after the steps of a script. It knows what the application has asked for,
+// and nothing of how grantd decides.
+type wayJudge struct {
+	p *player
+
+	mu       sync.Mutex
+	accounts map[string]seenAccount // at the last check
+	steps    []int                  // since the last check
+	broken   string
+	// aimedAt has the accounts that a step has tried to connect since the last check, and takesOthers those for which
+	// the application has allowed another person in such a step.
+	aimedAt, takesOthers map[string]bool
+	// askedForMore has the tenants that have asked for the further scope.
+	askedForMore map[string]bool
+	// isUnclear has the steps in which grantd could not know whose tokens were invalidated, or in which order.
+	isUnclear map[int]bool
+	// wasHeld has the grants that an account has had.
+	wasHeld map[string]bool
+	// lostTo has, for each account that has lost its grant, the code of the consent that invalidated it.
+	lostTo map[string]string
+	// lastVerified has the person of each account's last consent that was not reported as unverified.
+	lastVerified map[string]string
+	// installsOf has the installs that are about an account of each tenant.
+	installsOf map[string][]string
+	isPaused   bool
+	sawProbe   bool
+	// hasRemovedUnknown is set once the application has had a grant revoked whose person grantd did not know.
+	hasRemovedUnknown bool
+}
+
+func newWayJudge(p *player) *wayJudge {
+	return &wayJudge{
+		p: p, accounts: map[string]seenAccount{}, aimedAt: map[string]bool{}, takesOthers: map[string]bool{}, askedForMore: map[string]bool{},
+		isUnclear: map[int]bool{}, wasHeld: map[string]bool{}, lostTo: map[string]string{}, installsOf: map[string][]string{},
+		lastVerified: map[string]string{},
+	}
+}
+
+func (j *wayJudge) report(format string, args ...any) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	j.broken = cmp.Or(j.broken, fmt.Sprintf(format, args...))
+}
+
+func (j *wayJudge) exists(account string) bool {
+	_, err := j.p.backend(0).Account(j.p.t.Context(), account)
+	return err == nil
+}
+
+func (j *wayJudge) begin(i int) {
+	s := j.p.steps[i]
+	if slices.Contains([]string{"link", "claim", "exchange", "device", "import"}, s.kind) {
+		j.aimAt(s)
+	}
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	j.steps = append(j.steps, i)
+	for _, i := range j.steps {
+		j.isUnclear[i] = len(j.steps) > 1 || j.p.market.IdentityFails() || j.isPaused
+	}
+	j.isPaused = j.isPaused || s.kind == "pause"
+	for _, name := range wayAccounts {
+		isUnknown := j.accounts[name].isActive() && !j.accounts[name].knowsPerson() || j.isUnclear[i] && j.aimedAt[name]
+		j.hasRemovedUnknown = j.hasRemovedUnknown || isUnknown && j.wasRemoved(name)
+	}
+}
+
+func (j *wayJudge) aimAt(s wayStep) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	j.aimedAt[s.account] = true
+	j.takesOthers[s.account] = j.takesOthers[s.account] || s.allowsOthers || s.kind == "import"
+	j.askedForMore[s.tenant()] = j.askedForMore[s.tenant()] || s.addsScope
+}
+
+func (j *wayJudge) invalidatesEarlierTokens() bool {
+	return j.p.mode == stricttest.LatestOnly || j.p.mode == stricttest.Shops
+}
+
+func (j *wayJudge) installed(i int, id string) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	for _, a := range j.accounts {
+		if j.invalidatesEarlierTokens() && a.works() && a.grant.Owner == j.p.steps[i].person && j.isClear(i, a) {
+			j.installsOf[a.Tenant] = append(j.installsOf[a.Tenant], id)
+		}
+	}
+}
+
+// deleted checks that no install still names the holder of a deleted tenant's account (I12).
+func (j *wayJudge) deleted(tenant string) {
+	j.mu.Lock()
+	ids := j.installsOf[tenant]
+	j.mu.Unlock()
+	for _, id := range ids {
+		if _, err := j.p.backend(0).Install(j.p.t.Context(), id); err == nil {
+			j.report("an install of %s's account is still shown after the tenant's deletion", tenant)
+		}
+	}
+}
+
+// isClear reports whether grantd could tell that the consent of a step concerns an account.
+func (j *wayJudge) isClear(step int, a seenAccount) bool {
+	return !j.isUnclear[step] && a.isNamed()
+}
+
+func stepOf(code string) int {
+	i, _ := strconv.Atoi(code[strings.LastIndexByte(code, '.')+1:])
+	return i
+}
+
+func (j *wayJudge) look() map[string]seenAccount {
+	ctx, api := j.p.t.Context(), j.p.backend(0)
+	all := map[string]seenAccount{}
+	for _, name := range wayAccounts {
+		a, err := api.Account(ctx, name)
+		if client.CodeOf(err) == wire.CodeNotFound {
+			continue
+		}
+		j.p.must(err)
+		token, _ := api.Token(ctx, name, 0)
+		all[name] = seenAccount{a, j.p.market.GrantOf(token.AccessToken.Reveal() + token.APIKey.Reveal() + token.Values["api_key"].Reveal())}
+	}
+	return all
+}
+
+// check returns a promise that the steps since the last check have broken, or "". A pause lasts for one further
+// check, and grantd has a few minutes for what it does in the background.
+func (j *wayJudge) check() (broken string) {
+	if last := j.p.steps[j.steps[len(j.steps)-1]]; j.isPaused && last.kind != "pause" {
+		j.resume()
+	}
+	var now map[string]seenAccount
+	for _, pause := range []time.Duration{4 * time.Second, 70 * time.Second, 4 * time.Minute} {
+		time.Sleep(pause)
+		now = j.look()
+		if broken = j.compare(now); broken == "" {
+			break
+		}
+	}
+	for name, a := range now {
+		j.wasHeld[a.grant.Name] = true
+		if a.works() && a.knowsPerson() && j.lastReason(name) != "identity_unknown" {
+			j.lastVerified[name] = a.grant.Owner
+		}
+		if had := j.accounts[name]; had.works() && a.State == wire.StateNeedsReauth && had.isNamed() {
+			j.lostTo[name] = j.present(had.grant).ReplacedBy
+		} else if a.State != wire.StateNeedsReauth {
+			delete(j.lostTo, name)
+		}
+	}
+	j.accounts, j.steps = now, nil
+	clear(j.aimedAt)
+	clear(j.takesOthers)
+	return cmp.Or(j.broken, broken)
+}
+
+func (j *wayJudge) resume() {
+	_, err := j.p.backend(0).ResumeIntegration(j.p.t.Context(), "market")
+	j.p.must(err)
+	j.isPaused = false
+}
+
+// present returns a grant as it is now.
+func (j *wayJudge) present(g stricttest.Grant) stricttest.Grant {
+	for _, now := range j.p.market.Grants() {
+		if now.Name == g.Name {
+			return now
+		}
+	}
+	return g
+}
+
+func (j *wayJudge) compare(now map[string]seenAccount) string {
+	holders := map[string]string{}
+	for _, name := range wayAccounts {
+		a, had := now[name], j.accounts[name]
+		if broken := cmp.Or(j.checkToken(a), j.checkAccess(name, had, a), j.checkLoss(name, had, now)); broken != "" {
+			return name + " " + broken
+		}
+		if other := holders[a.grant.Name]; other != "" && a.works() && j.p.mode != stricttest.OneToken {
+			return fmt.Sprintf("%s and %s share a refresh token (I3)", other, name)
+		}
+		holders[a.grant.Name] = name
+	}
+	mayRetry := len(j.p.market.Violations(false)) > 0 && j.hasProbed()
+	return strings.Join(j.p.market.Violations(mayRetry), "; ")
+}
+
+// hasProbed reports whether the failures have ever looked like an incident, in which refused tokens are tried again.
+func (j *wayJudge) hasProbed() bool {
+	for _, name := range wayAccounts {
+		j.sawProbe = j.sawProbe || j.historyHas(name, "probe of an incident")
+	}
+	return j.sawProbe
+}
+
+func (j *wayJudge) historyHas(name, detail string) bool {
+	h, _ := j.p.backend(0).History(j.p.t.Context(), name, "", 100)
+	for _, line := range h.History {
+		if strings.Contains(line.Detail, detail) {
+			return true
+		}
+	}
+	return false
+}
+
+// checkToken finds an active account whose token grantd could know to be invalid.
+func (j *wayJudge) checkToken(a seenAccount) string {
+	g := a.grant
+	switch {
+	case g.Invalidated == "", !a.isNamed():
+	case g.Invalidated == stricttest.ByConsent && j.p.steps[stepOf(g.ReplacedBy)].kind == "import": // That consent was not grantd's.
+	case g.Invalidated == stricttest.ByConsent && j.wasNeverIdentified(stepOf(g.ReplacedBy)):
+	case g.Invalidated != stricttest.ByRevocation && j.isPaused: // The provider cannot be asked.
+	case g.Invalidated == stricttest.ByUninstall && j.isUninstallUnclear():
+	case g.Invalidated == stricttest.ByRevocation && j.hasRemovedUnknown:
+	case j.historyHas(a.Tenant+"/"+a.ID, "has no outcome"): // Its refresh token is in doubt, and must rest.
+	default:
+		return fmt.Sprintf("is active with a token that %s has invalidated", g.Invalidated)
+	}
+	return ""
+}
+
+// wasNeverIdentified reports whether the provider has invalidated the grant of a step while it was on its way.
+func (j *wayJudge) wasNeverIdentified(step int) bool {
+	for ; step < len(j.p.steps)-1 && j.p.steps[step].overlaps; step++ {
+		if next := j.p.steps[step+1].kind; next == "import" || next == "uninstall" {
+			return true
+		}
+	}
+	return false
+}
+
+// isUninstallUnclear reports whether a notice may have come while its check was impossible.
+func (j *wayJudge) isUninstallUnclear() bool {
+	for i, s := range j.p.steps {
+		if s.kind == "uninstall" && j.isUnclear[i] {
+			return true
+		}
+	}
+	return false
+}
+
+// checkAccess finds an account that has got access which the application has not asked for.
+func (j *wayJudge) checkAccess(name string, had, a seenAccount) string {
+	wasGone := had.State == "" || had.State == wire.StateDisconnected
+	hasOtherOwner := had.grant.Name != "" && a.grant.Name != "" && had.grant.Owner != a.grant.Owner
+	hasMoreScopes := strings.Contains(a.grant.Scope, "write") && !strings.Contains(had.grant.Scope, "write")
+	switch {
+	case wasGone && a.isActive() && !j.aimedAt[name]:
+		return "has come back although nobody connected it (I12)"
+	case hasOtherOwner && had.knowsPerson() && !j.takesOthers[name] && !j.wasRemoved(name) && !j.isReturnOfHolder(name, a):
+		return fmt.Sprintf("was %s's, and has %s's tokens", had.grant.Owner, a.grant.Owner)
+	case hasMoreScopes && j.invalidatesEarlierTokens() && !j.askedForMore[a.Tenant] && !j.aimedAt[name]:
+		return "has got a scope that only another tenant has asked for"
+	}
+	return ""
+}
+
+// isReturnOfHolder reports whether an account is back with the person who had it before an unverified consent.
+func (j *wayJudge) isReturnOfHolder(name string, a seenAccount) bool {
+	return j.lastVerified[name] == a.grant.Owner
+}
+
+// wasRemoved reports whether the application has disconnected or deleted an account since the last check.
+func (j *wayJudge) wasRemoved(name string) bool {
+	return slices.ContainsFunc(j.steps, func(i int) bool {
+		s := j.p.steps[i]
+		return s.kind == "disconnect" && s.account == name || s.kind == "delete" && strings.HasPrefix(name, s.tenant()+"/")
+	})
+}
+
+// checkLoss finds a working account that has paid for another step.
+func (j *wayJudge) checkLoss(name string, had seenAccount, now map[string]seenAccount) string {
+	a, earlier := now[name], j.present(had.grant)
+	isHandedOver := j.takesOthers[name] && a.State == wire.StateNeedsReauth && j.hasStep("uninstall") // to a grant that is gone
+	if !had.works() || j.wasRemoved(name) || isHandedOver {
+		return ""
+	}
+	isTransferred := slices.ContainsFunc(wayAccounts, func(other string) bool { return other != name && now[other].grant.Name == earlier.Name })
+	if earlier.Invalidated == stricttest.ByRevocation && !a.works() && had.knowsPerson() && !j.hasRemovedUnknown {
+		return "has lost its grant by a revocation"
+	}
+	if earlier.Invalidated == "" && !a.works() && !isTransferred && len(j.steps) == 1 {
+		return "has given up a grant that is still valid"
+	}
+	step := j.steps[0]
+	if earlier.Invalidated == stricttest.ByConsent {
+		step = stepOf(earlier.ReplacedBy)
+	} else if !isTransferred || a.works() {
+		return ""
+	}
+	s := j.p.steps[step]
+	isWider := s.addsScope || j.askedForMore[s.tenant()]
+	switch {
+	case s.kind == "import", !j.isClear(step, had):
+	case s.kind == "install" && j.p.mode == stricttest.Shops:
+		return "has lost its token because the merchant opened the app"
+	case a.works():
+	case s.kind == "install", s.account == name:
+		return "has not got the tokens that replaced its own"
+	case j.p.forbidTransfers && !isWider:
+		return "has lost its grant although transfers are forbidden"
+	case j.lastReason(name) != "grant_replaced":
+		return fmt.Sprintf("has lost its grant, and its last event has the reason %q", j.lastReason(name))
+	}
+	return ""
+}
+
+func (j *wayJudge) lastReason(name string) (reason string) {
+	list, err := j.p.backend(0).Events(j.p.t.Context(), client.EventFilter{After: "start", Account: name}, 0, 1000)
+	j.p.must(err)
+	for _, e := range list.Events {
+		if strings.HasPrefix(e.Type, "integrated_account:") {
+			reason = e.Data.Reason
+		}
+	}
+	return reason
+}
+
+// finish lets all open links expire. No valid grant may then be left over while the account that it has broken waits.
+func (j *wayJudge) finish() string {
+	j.resume()
+	time.Sleep(12 * time.Minute)
+	j.steps = []int{len(j.p.steps) - 1}
+	now := j.look()
+	if broken := j.compare(now); broken != "" {
+		return "in the end: " + broken
+	}
+	for _, g := range j.p.market.Grants() {
+		s := j.p.steps[stepOf(g.Code)]
+		for name, code := range j.lostTo {
+			isLeftOver := g.Code == code && g.Invalidated != stricttest.ByUninstall && g.Invalidated != stricttest.ByConsent && !j.wasHeld[g.Name]
+			mayRepair := s.kind != "import" && !strings.Contains(g.Scope, "write") && !j.isUnclear[stepOf(code)] && !j.hasStep("delete")
+			if isLeftOver && mayRepair && now[name].State == wire.StateNeedsReauth {
+				return fmt.Sprintf("in the end: %s needs a reconnect because of step %d, whose grant no account has got", name, stepOf(code))
+			}
+		}
+	}
+	return j.broken
+}
+
+func (j *wayJudge) hasStep(kind string) bool {
+	return slices.ContainsFunc(j.p.steps, func(s wayStep) bool { return s.kind == kind })
+}

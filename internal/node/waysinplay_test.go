@@ -1,0 +1,444 @@
+package node_test
+
+import (
+	"cmp"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/cookiejar"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/grantd/grantd/bench/strict"
+	"github.com/grantd/grantd/bench/strict/stricttest"
+	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/node/nodetest"
+	"github.com/grantd/grantd/wire"
+)
+
+const waySecret = stricttest.MarketClient + "-secret"
+
+// waySettings returns the catalogue entry that describes a mode of the market.
+func waySettings(mode stricttest.Mode) string {
+	if mode == keyForms {
+		return `{"connect_by":"values","inputs":[{"name":"api_key","title":"API key"}],"api_base_url":"https://market.test",
+			"facts_request":{"url":"https://market.test/me","fields":{}},"subject_field":"id"}`
+	}
+	const common = `"token_auth_method":"client_secret_basic","refresh_rotation":"rotating","webhook_secret":"client_secret",
+		"webhook_signatures":[{"header":"Signature","algorithm":"hmac_sha256","text":"{body}","encoding":"base64"}],`
+	if mode == stricttest.Shops {
+		return `{` + common + `"authorization_url":"https://{shop}.market.test/authorize","token_url":"https://{shop}.market.test/token",
+			"device_authorization_url":"https://{shop}.market.test/device","api_base_url":"https://{shop}.market.test",
+			"url_variables":{"shop":""},"url_variable_patterns":{"shop":"[a-z]+"},"token_cap":1,"grant_holder":"organisation",
+			"facts_request":{"url":"https://{shop}.market.test/me","fields":{}},"organisation_id":["request.host","{shop}.market.test"],
+			"marketplace_starts":["redirect"],"marketplace_signature":"query_hmac_sha256","marketplace_variables":{"shop":"shop"},
+			"subject_token_grant":{"params":{"subject_token_type":"urn:ietf:params:oauth:token-type:id_token"},"signature":"HS256",
+				"claims":{"dest":"https://{shop}.market.test"}},
+			"webhook_messages":[{"when":{"body.type":"uninstalled"},"notice":"uninstalled","accounts":[{"variables":{"shop":"body.owner"}}]}]}`
+	}
+	return `{` + common + `"authorization_url":"https://market.test/authorize","token_url":"https://market.test/token",
+		"device_authorization_url":"https://market.test/device","revocation_url":"https://market.test/revoke","api_base_url":"https://market.test",
+		"userinfo_url":"https://market.test/me","userinfo_subject_field":"id","marketplace_starts":["redirect","code"],"marketplace_revokes_unclaimed":true,
+		"webhook_messages":[{"when":{"body.type":"uninstalled"},"notice":"uninstalled","accounts":[{"holder_id":"body.owner"}]}],` +
+		map[stricttest.Mode]string{
+			stricttest.Independent: `"revocation_revokes":"token","revoke_replaced_grants":true`,
+			stricttest.OneGrant:    `"revocation_revokes":"grant"`,
+			stricttest.LatestOnly:  `"revocation_revokes":"grant","token_cap":1`,
+			stricttest.OneToken:    `"revocation_revokes":"grant","revocation_takes":"access_token","expires_in_returned":false`,
+		}[mode] + `}`
+}
+
+// player plays one script.
+type player struct {
+	application
+	script
+	nodes  []string
+	market *stricttest.Market
+	judge  *wayJudge
+	// jars are the people's browsers.
+	jars map[string]http.CookieJar
+
+	mu            sync.Mutex
+	confirmations []confirmation
+	installs      []waitingInstall
+}
+
+// confirmation is a code that a browser has brought to the application.
+type confirmation struct {
+	code    wire.Secret
+	step    wayStep
+	install string
+}
+
+type waitingInstall struct{ id, person string }
+
+// play returns the first promise that grantd breaks, or "".
+func play(t *testing.T, s script, nodes int) (broken string) {
+	p := &player{script: s, nodes: []string{"n1", "n2", "n3"}[:nodes], jars: map[string]http.CookieJar{}}
+	toMarket := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { p.market.ServeHTTP(w, r) })
+	p.application = application{t, nodetest.New(t, nodetest.Options{
+		Expect: nodes, Shards: 2, RareHeartbeats: true, Providers: handlerTransport{toMarket},
+		Provider: strict.Options{AccessTTL: 30 * 24 * time.Hour, RefreshTTL: 90 * 24 * time.Hour, RecordCapacity: 16},
+	})}
+	marketMode := s.mode
+	if s.mode == keyForms {
+		marketMode = stricttest.Independent
+	}
+	p.market = stricttest.NewMarket(p.c.Provider, marketMode)
+	p.start(p.nodes...)
+	p.judge = newWayJudge(p)
+	p.setUp()
+
+	var running sync.WaitGroup
+	for i, step := range s.steps {
+		if step.kind == "restart" {
+			running.Wait()
+		}
+		p.judge.begin(i)
+		running.Go(func() { p.do(i, step) })
+		if step.overlaps && i < len(s.steps)-1 {
+			time.Sleep(time.Second)
+			continue
+		}
+		running.Wait()
+		if broken = p.judge.check(); broken != "" {
+			return broken + p.histories()
+		}
+	}
+	if broken = p.judge.finish(); broken != "" {
+		broken += p.histories()
+	}
+	return broken
+}
+
+// histories returns the newest lines of each account's history.
+func (p *player) histories() (text string) {
+	for _, name := range wayAccounts {
+		h, _ := p.backend(0).History(p.t.Context(), name, "", 6)
+		for _, line := range slices.Backward(h.History) {
+			text += fmt.Sprintf("\n%s %s %s %s %s", name, line.At.Format(time.TimeOnly), line.What, line.Reason, line.Detail)
+		}
+	}
+	return text
+}
+
+func (p *player) start(nodes ...string) {
+	if len(p.nodes) == 1 {
+		p.must(p.c.Open(within(p.t, time.Minute), p.c.Config("n1", true)))
+	} else {
+		p.c.Start(nodes...)
+	}
+	p.c.Settle()
+}
+
+func (p *player) setUp() {
+	p.must(p.c.Core("n1").Registry.Keys.EnsureAdmin(p.t.Context(), model.NewSecret(backendKey), wire.Permissions()))
+	spec := wire.NewIntegration{Provider: wire.ProviderCustom, ReturnOrigins: []string{"https://app.test"}}
+	if p.mode != keyForms {
+		spec.ClientID, spec.ClientSecret = stricttest.MarketClient, waySecret
+		spec.Scopes, spec.InstallReturnURL = []string{"read"}, "https://app.test/installed"
+		if p.forbidTransfers {
+			spec.OnTransfer = wire.TransferRefuse
+		}
+	}
+	p.must(json.Unmarshal([]byte(waySettings(p.mode)), &spec.Settings))
+	_, err := p.backend(0).PutIntegration(p.t.Context(), "market", spec)
+	p.must(err)
+	for _, person := range wayPeople {
+		p.jars[person], err = cookiejar.New(nil)
+		p.must(err)
+	}
+}
+
+// at returns the node that gets the requests of a step.
+func (p *player) at(step int) string { return p.nodes[step%len(p.nodes)] }
+
+// transport reaches the node of a step, and reports its internal errors.
+func (p *player) transport(step int) http.RoundTripper {
+	return roundTripFunc(func(r *http.Request) (*http.Response, error) {
+		res, err := p.http(p.at(step)).Transport.RoundTrip(r)
+		if err == nil && res.StatusCode == http.StatusInternalServerError {
+			p.judge.report("%s %s has ended in an internal error", r.Method, r.URL.Path)
+		}
+		return res, err
+	})
+}
+
+func (p *player) backend(step int) *client.Client {
+	api, err := client.New("http://127.0.0.1:8420", backendKey, client.Options{HTTP: &http.Client{Transport: p.transport(step)}})
+	p.must(err)
+	return api
+}
+
+// do ignores most answers, because the judge looks at the accounts.
+func (p *player) do(i int, s wayStep) {
+	ctx, api := p.t.Context(), p.backend(i)
+	switch s.kind {
+	case "link":
+		p.link(i, s, wire.NewLink{Variables: p.variables(s)})
+	case "claim":
+		p.claim(i, s)
+	case "confirm", "wrong-user":
+		p.confirm(i, s)
+	case "install":
+		p.install(i, s)
+	case "exchange":
+		p.exchange(i, s)
+	case "device":
+		p.device(i, s)
+	case "import":
+		p.bring(i, s)
+	case "refresh":
+		_, _ = api.Refresh(ctx, s.account, nil)
+	case "uninstall":
+		p.uninstall(i, s)
+	case "identity-fails":
+		p.market.FailIdentity(40 * time.Second)
+	case "pause":
+		_, err := api.PauseIntegration(ctx, "market", "")
+		p.must(err)
+	case "disconnect":
+		_, _ = api.Disconnect(ctx, s.account)
+	case "delete":
+		p.deleteTenant(i, s)
+	case "restart":
+		p.c.Kill(p.at(i))
+		time.Sleep(5 * time.Second)
+		p.start(p.at(i))
+	case "wait":
+		time.Sleep(12 * time.Minute)
+	}
+}
+
+// variables name the person's shop, unless the account has one already.
+func (p *player) variables(s wayStep) map[string]string {
+	if p.mode != stricttest.Shops || p.judge.exists(s.account) {
+		return nil
+	}
+	return map[string]string{"shop": s.person}
+}
+
+func (s wayStep) scopes() []string {
+	if s.addsScope {
+		return []string{"read", "write"}
+	}
+	return []string{"read"}
+}
+
+// code returns the code of a consent in a step.
+func (p *player) code(i int, owner, scope string) string {
+	code := fmt.Sprintf("%s.%s.%d", owner, scope, i)
+	if p.steps[i].overlaps {
+		p.market.DelayAnswer(code, 3*time.Second)
+	}
+	return code
+}
+
+func (p *player) link(i int, s wayStep, n wire.NewLink) {
+	n.Integration, n.Tenant, n.Account = "market", s.tenant(), s.id()
+	n.OnDuplicate, n.AllowOtherIdentity = s.onDuplicate, s.allowsOthers
+	if s.addsScope {
+		n.Scopes = s.scopes()
+	}
+	if s.confirms || n.Install != "" {
+		n.ConfirmURL = "https://app.test/confirm"
+	}
+	made, err := p.backend(i).CreateLink(p.t.Context(), n)
+	if err != nil {
+		return
+	}
+	form := url.Values{}
+	if p.mode == keyForms {
+		key, err := p.market.Issue(p.code(i, s.person, "read"))
+		p.must(err)
+		form.Set("api_key", key.AccessToken.Reveal())
+	}
+	if arrived := p.browse(i, s.person, http.MethodPost, made.URL.Reveal(), form); arrived.Has("code") {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		p.confirmations = append(p.confirmations, confirmation{wire.Secret(arrived.Get("code")), s, n.Install})
+	}
+}
+
+// pick returns an element of a list, counted from its end.
+func pick[T any](mu *sync.Mutex, list *[]T, back int) (element T, ok bool) {
+	mu.Lock()
+	defer mu.Unlock()
+	if len(*list) == 0 {
+		return element, false
+	}
+	return (*list)[max(len(*list)-1-back, 0)], true
+}
+
+func (p *player) claim(i int, s wayStep) {
+	install, ok := pick(&p.mu, &p.installs, s.back)
+	if !ok {
+		return
+	}
+	s.person = install.person
+	p.link(i, s, wire.NewLink{Install: install.id})
+	if last, ok := pick(&p.mu, &p.confirmations, 0); ok && last.step == s && !s.confirms {
+		p.confirm(i, wayStep{kind: "confirm"})
+	}
+}
+
+func (p *player) confirm(i int, s wayStep) {
+	c, ok := pick(&p.mu, &p.confirmations, s.back)
+	if !ok {
+		return
+	}
+	tenant := c.step.tenant()
+	if s.kind == "wrong-user" {
+		tenant = "initech"
+	}
+	p.judge.aimAt(c.step)
+	_, notClaimable := p.backend(i).Install(p.t.Context(), cmp.Or(c.install, "in_none"))
+	_, err := p.backend(i).ConfirmLink(p.t.Context(), wire.LinkConfirmation{Code: c.code, Tenant: tenant})
+	if code := client.CodeOf(err); notClaimable == nil && (code == wire.CodeOtherIdentity || code == wire.CodeWrongUser) {
+		if _, err := p.backend(i).Install(p.t.Context(), c.install); err != nil {
+			p.judge.report("a claim that was refused with %s has used its install up", code)
+		}
+	}
+}
+
+func (p *player) install(i int, s wayStep) {
+	query := url.Values{}
+	if p.mode == stricttest.Shops {
+		query = signedQuery(url.Values{"shop": {s.person}}, waySecret, time.Now())
+	}
+	if arrived := p.browse(i, s.person, http.MethodGet, marketCallback+"?"+query.Encode(), nil); arrived.Has("install") {
+		p.judge.installed(i, arrived.Get("install"))
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		p.installs = append(p.installs, waitingInstall{arrived.Get("install"), s.person})
+	}
+}
+
+type roundTripFunc func(*http.Request) (*http.Response, error)
+
+func (f roundTripFunc) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+
+// browse lets a person open an address and agree to everything. It returns the query with which they arrive at the
+// application, which is empty if they end on a page.
+func (p *player) browse(i int, person, method, address string, form url.Values) (arrived url.Values) {
+	grantd := p.transport(i)
+	browser := http.Client{Jar: p.jars[person], Transport: roundTripFunc(func(r *http.Request) (*http.Response, error) {
+		if r.URL.Host == "127.0.0.1:8420" {
+			return grantd.RoundTrip(r)
+		}
+		return handlerTransport{http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if r.URL.Path == "/authorize" {
+				http.Redirect(w, r, p.agree(i, person, r.URL), http.StatusFound)
+			} else {
+				arrived = r.URL.Query()
+			}
+		})}.RoundTrip(r)
+	})}
+	req, err := http.NewRequestWithContext(p.t.Context(), method, address, strings.NewReader(form.Encode()))
+	p.must(err)
+	req.Header = http.Header{"Accept": {"text/html"}, "Content-Type": {"application/x-www-form-urlencoded"}}
+	res, err := browser.Do(req)
+	p.must(err)
+	_, _ = io.Copy(io.Discard, res.Body)
+	p.must(res.Body.Close())
+	return arrived
+}
+
+// agree returns the callback for an authorization request.
+func (p *player) agree(i int, person string, request *url.URL) string {
+	asked := request.Query()
+	back := url.Values{"state": {asked.Get("state")}, "code": {p.code(i, person, asked.Get("scope"))}}
+	if shop, isShop := strings.CutSuffix(request.Host, ".market.test"); isShop {
+		back.Set("code", p.code(i, shop, asked.Get("scope")))
+		back.Set("shop", shop)
+		back = signedQuery(back, waySecret, time.Now())
+	}
+	return asked.Get("redirect_uri") + "?" + back.Encode()
+}
+
+func signedWithSecret(text string) []byte {
+	mac := hmac.New(sha256.New, []byte(waySecret))
+	mac.Write([]byte(text))
+	return mac.Sum(nil)
+}
+
+func (p *player) exchange(i int, s wayStep) {
+	code := p.code(i, s.person, strings.Join(s.scopes(), " "))
+	e := wire.Exchange{Integration: "market", Scopes: s.scopes(), AllowOtherIdentity: s.allowsOthers, Reconnect: true, Code: wire.Secret(code)}
+	if p.mode == stricttest.Shops {
+		claims, err := json.Marshal(map[string]any{
+			"dest": "https://" + s.person + ".market.test", "aud": stricttest.MarketClient, "exp": time.Now().Unix() + 60, "code": code,
+		})
+		p.must(err)
+		encode := base64.RawURLEncoding.EncodeToString
+		unsigned := encode([]byte(`{"alg":"HS256"}`)) + "." + encode(claims)
+		e.Code, e.Token = "", wire.Secret(unsigned+"."+encode(signedWithSecret(unsigned)))
+	}
+	_, _ = p.backend(i).Exchange(p.t.Context(), s.account, e)
+}
+
+func (p *player) device(i int, s wayStep) {
+	n := wire.NewDevice{Integration: "market", Tenant: s.tenant(), Account: s.id(), OnDuplicate: s.onDuplicate, Variables: p.variables(s)}
+	owner := s.person
+	if a, err := p.backend(i).Account(p.t.Context(), s.account); err == nil && p.mode == stricttest.Shops {
+		owner, n.Variables = a.Variables["shop"], nil
+	}
+	n.Scopes, n.ReplaceScopes = []string{"read", stricttest.DeviceScope + p.code(i, owner, "read")}, true
+	d, err := p.backend(i).CreateDevice(p.t.Context(), n)
+	for range 60 {
+		if err != nil || d.Status != wire.DevicePending {
+			return
+		}
+		time.Sleep(time.Second)
+		d, err = p.backend(i).Device(p.t.Context(), d.ID)
+	}
+}
+
+// bring imports a grant that the application has obtained by itself.
+func (p *player) bring(i int, s wayStep) {
+	tokens, err := p.market.Issue(p.code(i, s.person, "read"))
+	p.must(err)
+	n := wire.NewAccount{Tenant: s.tenant(), ID: s.id(), Integration: "market", Credentials: wire.Credentials{
+		Type: wire.TypeOAuth2, AccessToken: wire.Secret(tokens.AccessToken.Reveal()), RefreshToken: wire.Secret(tokens.RefreshToken.Reveal()), Scopes: tokens.Scopes,
+	}}
+	if p.mode != stricttest.OneToken {
+		n.Credentials.ExpiresIn = new(int64(tokens.ExpiresIn.Seconds()))
+	}
+	if p.mode == stricttest.Shops {
+		n.Variables = map[string]string{"shop": s.person}
+	}
+	_, _ = p.backend(i).CreateAccount(p.t.Context(), n)
+}
+
+func (p *player) uninstall(i int, s wayStep) {
+	p.market.Uninstall(s.person)
+	body := fmt.Sprintf(`{"type":"uninstalled","owner":%q}`, s.person)
+	_, err := p.backend(i).VerifyProviderWebhook(p.t.Context(), "market", client.ProviderRequest{
+		Body: []byte(body), Header: http.Header{"Signature": {base64.StdEncoding.EncodeToString(signedWithSecret(body))}},
+	})
+	p.must(err)
+}
+
+func (p *player) deleteTenant(i int, s wayStep) {
+	deletion, err := p.backend(i).DeleteTenant(p.t.Context(), s.tenant())
+	for range 300 {
+		if err != nil {
+			return
+		}
+		if deletion.Stage == wire.StageDone {
+			p.judge.deleted(s.tenant())
+			return
+		}
+		time.Sleep(time.Second)
+		deletion, err = p.backend(i).TenantDeletion(p.t.Context(), s.tenant())
+	}
+}
