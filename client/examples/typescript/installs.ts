@@ -7,6 +7,7 @@ const refusals = new Map([
   ['invalid_request', 'This address is not complete. Install the app again.'],
   ['not_found', 'This installation is unknown or has expired. Install the app again.'],
   ['conflict', 'This installation is connected already.'],
+  ['already_connected', 'Another customer has connected this account.'],
   ['wrong_user', 'That link was made for another customer.'],
   ['link_expired', 'That link has expired. Install the app again.'],
 ])
