@@ -220,7 +220,10 @@ func (s *System) lookUpIfWanted(l accountLookup) {
 	l.again = l.again && protocol.CallsQuestionProfile(&rec, in, time.Now())
 	if s.wantsDescription(l) {
 		attempt, isNew := s.descriptions.Begin(rec.Ref, s.basisOf(&rec), false, time.Now())
-		if isNew && s.attemptDescription(attempt, l) {
+		// Until the person is known, the revocation of another of their accounts cannot spare this one (I9).
+		described := l
+		described.person = l.person || rec.Grant.Identity.PersonOf(rec.Imports.Hash).Incomplete
+		if isNew && s.attemptDescription(attempt, described) {
 			return
 		}
 	}
