@@ -81,23 +81,28 @@ type confirmation struct {
 
 type waitingInstall struct{ id, person string }
 
-// play returns the first promise that grantd breaks, or "".
-func play(t *testing.T, s script, nodes int) (broken string) {
+// newPlayer starts the nodes, with an integration for the script's mode. The provider behaves as marketMode says.
+func newPlayer(t *testing.T, s script, nodes int, marketMode stricttest.Mode) *player {
 	p := &player{script: s, nodes: []string{"n1", "n2", "n3"}[:nodes], jars: map[string]http.CookieJar{}}
 	toMarket := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { p.market.ServeHTTP(w, r) })
 	p.application = application{t, nodetest.New(t, nodetest.Options{
 		Expect: nodes, Shards: 2, RareHeartbeats: true, Providers: handlerTransport{toMarket},
 		Provider: strict.Options{AccessTTL: 30 * 24 * time.Hour, RefreshTTL: 90 * 24 * time.Hour, RecordCapacity: 16},
 	})}
+	p.market = stricttest.NewMarket(p.c.Provider, marketMode)
+	p.judge = newWayJudge(p)
+	p.start(p.nodes...)
+	p.setUp()
+	return p
+}
+
+// play returns the first promise that grantd breaks, or "".
+func play(t *testing.T, s script, nodes int) (broken string) {
 	marketMode := s.mode
 	if s.mode == keyForms {
 		marketMode = stricttest.Independent
 	}
-	p.market = stricttest.NewMarket(p.c.Provider, marketMode)
-	p.start(p.nodes...)
-	p.judge = newWayJudge(p)
-	p.setUp()
-
+	p := newPlayer(t, s, nodes, marketMode)
 	var running sync.WaitGroup
 	for i, step := range s.steps {
 		if step.kind == "restart" {
