@@ -67,6 +67,11 @@ func (c *Connect) exchange(ctx context.Context, name string, r *record, v *verdi
 	request := v.answered(authorization(r, &v.flow, joinState(v.secret, name), nonceOf(v.secret, v.browser), verifier))
 	release := c.intake.AwaitTurn(ctx, v.integration.Integration, v.flow.Variables)
 	defer release()
+	if r.Install == "" { // A claim has asked before its consent.
+		if err := c.intake.CheckTransfer(ctx, v.integration.Integration, r.redirected(r.into(v.flow.Variables)), c.request(name, r)); err != nil {
+			return r.endingOf(nil, err)
+		}
+	}
 	asking, cancel := context.WithTimeout(ctx, exchangeTime)
 	defer cancel()
 	if request.Known, err = c.known(asking, r); err != nil {

@@ -184,7 +184,7 @@ func (r *record) endHeld(end ending, keepsGrant bool) (events []model.Event) {
 		r.Held.Step, r.Held.Reason = stepDone, ""
 		r.Held.Missing = end.missing
 	default:
-		events = r.drop(string(end.outcome))
+		events = r.drop(cmp.Or(end.reason, string(end.outcome)))
 	}
 	if end.outcome == OutcomeDone || end.outcome == OutcomeDuplicate {
 		r.Duplicate = end.duplicate

@@ -69,6 +69,24 @@ func TestWhoGetsTheTokensOfALaterConsent(t *testing.T) {
 			script: "shops refuse-transfers; link ada acme/a; install ada; claim globex/a; link ada globex/a; exchange ada globex/a; device ada acme/b",
 			want:   "acme/a ada",
 		},
+		"a refused transfer of a shop with a further scope": {
+			script: "shops refuse-transfers; link ada acme/a; link ada globex/a further-scope; link ada globex/a", want: "acme/a ada",
+		},
+		"a refused transfer of a person with a further scope": {
+			script: "latest-only refuse-transfers; link ada acme/a; link ada globex/a further-scope; wait; link ada globex/a", want: "acme/a ada",
+		},
+		"a refused transfer of a person who is identified late": {
+			script: "latest-only refuse-transfers; link ada acme/a; identity-fails; exchange ada globex/a; wait", want: "acme/a ada",
+		},
+		"a failed link of a person who is identified late": {
+			script: "latest-only; link ada acme/a; identity-fails; link ada globex/a confirm_url; wrong-user; wait", want: "acme/a ada",
+		},
+		"an expired link of a person who is identified late": {
+			script: "latest-only; link ada acme/a; identity-fails; link ada globex/a confirm_url; wait; wait", want: "acme/a ada",
+		},
+		"a reconnect where transfers are refused": {
+			script: "shops refuse-transfers; link ada acme/a; link ada acme/a further-scope; link ada acme/b reconnect", want: "acme/a ada",
+		},
 		"a shop that moves where transfers are refused": {
 			script: "shops refuse-transfers; link ada acme/a; disconnect acme/a; link ada globex/a", want: "acme/a disconnected , globex/a ada",
 		},

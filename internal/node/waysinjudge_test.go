@@ -214,6 +214,9 @@ func (j *wayJudge) compare(now map[string]seenAccount) string {
 			return fmt.Sprintf("%s and %s share a refresh token (I3)", other, name)
 		}
 		holders[a.grant.Name] = name
+		if loser := j.robbedBy(name, a); loser != "" {
+			return fmt.Sprintf("%s has taken the person of %s although transfers are forbidden", name, loser)
+		}
 	}
 	mayRetry := len(j.p.market.Violations(false)) > 0 && j.hasProbed()
 	return strings.Join(j.p.market.Violations(mayRetry), "; ")
@@ -235,6 +238,20 @@ func (j *wayJudge) historyHas(name, detail string) bool {
 		}
 	}
 	return false
+}
+
+// robbedBy returns the account whose person another one has just taken against the integration's setting, or "".
+func (j *wayJudge) robbedBy(name string, a seenAccount) string {
+	isNew := a.works() && j.accounts[name].grant.Owner != a.grant.Owner && j.accounts[name].State != wire.StateNeedsReauth
+	if !j.p.forbidTransfers || !j.invalidatesEarlierTokens() || !isNew || len(j.steps) > 1 || j.hasStep("import") {
+		return ""
+	}
+	for other, had := range j.accounts {
+		if other != name && had.works() && had.isNamed() && had.grant.Owner == a.grant.Owner {
+			return other
+		}
+	}
+	return ""
 }
 
 // checkToken finds an active account whose token grantd could know to be invalid.
@@ -332,7 +349,7 @@ func (j *wayJudge) checkLoss(name string, had seenAccount, now map[string]seenAc
 	case a.works():
 	case s.kind == "install", s.account == name:
 		return "has not got the tokens that replaced its own"
-	case j.p.forbidTransfers && !isWider:
+	case j.p.forbidTransfers && (!isWider || j.p.mode == stricttest.Shops && s.kind != "device"):
 		return "has lost its grant although transfers are forbidden"
 	case j.lastReason(name) != "grant_replaced":
 		return fmt.Sprintf("has lost its grant, and its last event has the reason %q", j.lastReason(name))

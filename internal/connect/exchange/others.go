@@ -2,8 +2,11 @@ package exchange
 
 import (
 	"context"
+	"errors"
+	"slices"
 	"time"
 
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -14,6 +17,7 @@ import (
 const searchTimeout = 5 * time.Second
 
 var (
+	errNotSearched   = &model.Unavailable{Err: model.ErrNoQuorum, Reason: "the shop's other accounts could not be read; nothing was sent", RetryAfter: time.Second}
 	errSecondAccount = &model.Unavailable{
 		Err:    model.ErrExists,
 		Reason: "another account of the tenant has the same account at the provider, and an exchange would end its tokens; use that one, or disconnect it first",
@@ -23,31 +27,24 @@ var (
 	}
 )
 
-// checkNoSecondAccount refuses to connect a shop that another account of the tenant has. If the integration forbids
-// transfers, the active accounts of all tenants count too.
+// checkNoSecondAccount refuses to connect a shop that another account of the tenant has, and a forbidden transfer.
 func (l *Leader) checkNoSecondAccount(ctx context.Context, p *plan) error {
-	isNew, forbidsTransfers := !p.exists || p.isDisconnected(), p.integration.ForbidsTransfers()
-	if !isNew && !forbidsTransfers {
-		return nil
-	}
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
 	defer cancel()
-	own, tenant := p.into.Ref, p.into.Ref.Tenant
-	if forbidsTransfers {
-		tenant = ""
-	}
-	all, err := l.cfg.Intake.AccountsOfShop(ctx, p.integration, tenant, p.into.Variables)
-	if err != nil {
-		return &model.Unavailable{Err: model.ErrNoQuorum, Reason: "the shop's other accounts could not be read; nothing was sent", RetryAfter: time.Second}
-	}
-	for i := range all {
-		switch other := &all[i]; {
-		case other.Ref == own:
-		case isNew && other.Tenant == own.Tenant:
-			return errSecondAccount
-		case forbidsTransfers && other.State == model.StateActive:
-			return errConnectedElsewhere
+	if isNew := !p.exists || p.isDisconnected(); isNew {
+		all, err := l.cfg.Intake.AccountsOfShop(ctx, p.integration, p.into.Ref.Tenant, p.into.Variables)
+		if err != nil {
+			return errNotSearched
 		}
+		if slices.ContainsFunc(all, func(other intake.Match) bool { return other.Ref != p.into.Ref }) {
+			return errSecondAccount
+		}
+	}
+	switch err := l.cfg.Intake.CheckTransfer(ctx, p.integration, p.into, intake.Request{}); {
+	case errors.Is(err, intake.ErrConnectedElsewhere):
+		return errConnectedElsewhere
+	case err != nil:
+		return errNotSearched
 	}
 	return nil
 }

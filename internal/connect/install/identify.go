@@ -30,11 +30,7 @@ func (rc *Receiver) KeepUnidentified(ctx context.Context, g intake.Grant) error 
 	if err != nil {
 		return err
 	}
-	answer := *g.Answer
-	answer.Scopes, answer.Facts = g.Scopes, g.Facts
-	if answer.Profile == nil {
-		answer.Profile = &model.Profile{}
-	}
+	answer := g.TokenAnswer()
 	if g.IsCopy { // The access token suffices to learn the holder.
 		answer.RefreshToken, answer.Secrets = model.Secret{}, nil
 	}
@@ -91,7 +87,7 @@ func (rc *Receiver) giveUp(ctx context.Context, id string, r *record) error {
 	}
 	rc.cfg.Logger.Warn("the provider has not said whose a new grant is; an account may have lost its tokens to it", "integration", r.Integration)
 	grant := install.grantOf(r)
-	grant.WaitsIn = id
+	grant.WaitsIn, grant.IsOverdue = id, true
 	return rc.finishIdentifying(ctx, id, r, grant)
 }
 

@@ -23,7 +23,9 @@ type Situation struct {
 
 	// HasDuplicate is set if the target would duplicate an account, and the request does not allow that.
 	HasDuplicate, RefusesDuplicate bool
-	ForbidsTransfers               bool
+	// ForbidsTransfers is the integration's setting. IsHeldElsewhere is set if the external account belongs to accounts
+	// of which the request connects none.
+	ForbidsTransfers, IsHeldElsewhere bool
 
 	// Invalidates is set if a consent invalidates the earlier tokens of its external account.
 	Invalidates bool
@@ -117,13 +119,15 @@ func (s *Situation) refusal() error {
 		return s.TargetRefusal
 	case s.isForbiddenTransfer():
 		return cmp.Or(s.TargetRefusal, ErrConnectedElsewhere)
+	case s.ForbidsTransfers && s.Invalidates && s.IsUnidentified && !s.IsInstall: // It may be a transfer.
+		return model.ErrProviderUnavailable
 	}
 	return nil
 }
 
 func (s *Situation) isForbiddenTransfer() bool {
-	takesFromAnother := s.Previous != nil && s.Previous.IsActive && s.Previous.Role == Unrelated && !s.IsInstall
-	return s.ForbidsTransfers && takesFromAnother
+	takesFromAnother := s.Previous != nil && s.Previous.IsActive && s.Previous.Role == Unrelated
+	return s.ForbidsTransfers && !s.IsInstall && (takesFromAnother || s.IsHeldElsewhere)
 }
 
 // targetRefusesNow reports whether the target's refusal ends the request. A request that waits learns of it at its
@@ -144,7 +148,7 @@ func (s *Situation) actionAfter(refusal error) Action {
 		return Repair
 	case s.Invalidates && isRefusedDuplicate && !hasNewerTokens:
 		return StoreInDuplicate
-	case s.Invalidates && s.IsUnidentified:
+	case s.Invalidates && s.IsUnidentified && !s.IsOutdated:
 		return Identify
 	}
 	return Discard

@@ -23,7 +23,7 @@ func everySituation() iter.Seq[Situation] {
 		var s Situation
 		flags := []*bool{
 			&s.Waits, &s.IsInstall, &s.IsClaim, &s.CanLend, &s.HasDuplicate, &s.RefusesDuplicate, &s.ForbidsTransfers,
-			&s.Invalidates, &s.IsUnidentified, &s.IsOutdated, &s.IsLent, &s.IsCopy,
+			&s.IsHeldElsewhere, &s.Invalidates, &s.IsUnidentified, &s.IsOutdated, &s.IsLent, &s.IsCopy,
 		}
 		for bits := range 1 << len(flags) {
 			for i, flag := range flags {
@@ -60,7 +60,8 @@ func brokenRule(s Situation, d Decision) string {
 	repairs := d.Action == Repair
 	drops := d.Action == Discard || d.Action == Identify
 	couldRepair := previous.MayBeRepaired && !previous.HasNewerTokens && !s.IsOutdated && !s.IsLent && !s.IsCopy
-	isProtected := s.ForbidsTransfers && previous.IsActive && previous.Role == Unrelated && !s.IsInstall
+	mayBeAnothers := previous.IsActive && previous.Role == Unrelated || s.IsHeldElsewhere
+	isProtected := s.ForbidsTransfers && mayBeAnothers && !s.IsInstall
 	switch {
 	case (stores || repairs) && s.IsOutdated:
 		return "invalid tokens are stored"

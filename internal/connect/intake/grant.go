@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,12 +25,29 @@ type Grant struct {
 	Loan *Loan
 	// IsCopy is set if an install or a link has the same tokens, and decides about them itself.
 	IsCopy bool
+	// IsOverdue is set if the grant has waited in vain for the provider to name its external account.
+	IsOverdue bool
 }
 
 // NewGrant returns the grant in a provider's answer that has just arrived. into is as for [model.Grant.Import].
 func NewGrant(answer model.Grant, into model.Import, sentAt time.Time) Grant {
 	now := time.Now().UTC()
 	return Grant{Import: answer.Import(into, now), Answer: &answer, SentAt: sentAt.UTC(), ReceivedAt: now}
+}
+
+// TokenAnswer returns what the provider has answered, as far as it is needed to ask for the holder and to repair an account.
+func (g *Grant) TokenAnswer() model.Grant {
+	answer := model.Grant{
+		AccessToken: model.AccessTokenOf(g.Credential), RefreshToken: model.RefreshTokenOf(g.Credential), TokenType: g.TokenType,
+		Scopes: g.Scopes, Facts: g.Facts, Secrets: g.Secrets, Profile: cmp.Or(g.Profile, &model.Profile{}), PersonIncomplete: true,
+	}
+	if !g.ExpiresAt.IsZero() {
+		answer.ExpiresIn = g.ExpiresAt.Sub(g.ReceivedAt)
+	}
+	if !g.RefreshExpiresAt.IsZero() {
+		answer.RefreshExpiresIn = g.RefreshExpiresAt.Sub(g.ReceivedAt)
+	}
+	return answer
 }
 
 func (g *Grant) isInstall() bool { return g.Ref == model.Ref{} }

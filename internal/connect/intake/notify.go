@@ -27,7 +27,7 @@ func (a *admission) notify(ctx context.Context, d Decision) {
 	switch p := s.Previous; {
 	case d.Action == Identify && !s.IsInstall:
 		a.check(ctx, a.grant.Ref)
-	case s.Invalidates && s.IsUnidentified && d.Refusal == nil && !s.IsInstall:
+	case s.Invalidates && s.IsUnidentified && d.Refusal == nil && !s.IsInstall && !a.grant.hasWaited():
 		copied := a.grant
 		copied.IsCopy = true
 		a.identify(ctx, copied)

@@ -73,7 +73,7 @@ func (a *admission) gather(ctx context.Context) error {
 		Refusal: r.Refusal, Waits: r.Waits, IsInstall: g.isInstall(), IsClaim: r.IsClaim,
 		CanLend:          !r.OffersChoice && (a.cfg.Require == nil || a.cfg.Require(feature.LentGrants) == nil),
 		RefusesDuplicate: r.OnDuplicate == RefuseDuplicate, ForbidsTransfers: a.integration.ForbidsTransfers(),
-		Invalidates: a.invalidates(), IsUnidentified: !a.isIdentified() && g.hasFailedLookup() && g.Answer != nil && !g.hasWaited(),
+		Invalidates: a.invalidates(), IsUnidentified: !a.isIdentified() && g.hasFailedLookup() && !g.IsOverdue,
 		IsOutdated: a.order.isOutdated, IsLent: g.Loan != nil, IsCopy: g.IsCopy,
 	}
 	if err := a.findMatches(ctx); err != nil {
@@ -87,13 +87,14 @@ func (a *admission) gather(ctx context.Context) error {
 		}
 	}
 	// A later consent may have invalidated the tokens before the provider was asked whose they are.
-	if s.Invalidates && g.hasWaited() && !a.isIdentified() && g.hasFailedLookup() && a.target != nil {
+	if s.Invalidates && s.IsUnidentified && g.hasWaited() && a.target != nil {
 		s.IsOutdated = mayHaveLaterTokens(&a.target.Account, g)
 	}
 	if err := cmp.Or(a.findPrevious(ctx), a.findDuplicate(ctx)); err != nil {
 		return err
 	}
 	s.HasDuplicate = a.duplicate != nil
+	s.IsHeldElsewhere = isHeldElsewhere(a.matches, func(m *Match) bool { return a.roleOf(&m.AccountView) != Unrelated })
 	return cmp.Or(a.describePrevious(), a.describeReconnected(ctx), a.askTarget(ctx))
 }
 
@@ -182,7 +183,8 @@ func (a *admission) findPrevious(ctx context.Context) (err error) {
 // wasWorking reports whether an account worked until the consent. A reinstall also repairs what an uninstall has broken.
 func (a *admission) wasWorking(m *Match) bool {
 	hasFailedSince := m.Reason != model.ReasonRevokedAtProvider && m.UpdatedAt.After(a.grant.SentAt.Add(-clockMargin))
-	return m.State == model.StateActive || hasFailedSince || a.grant.isInstall()
+	isProtected := a.situation.ForbidsTransfers && holdsPlace(m)
+	return m.State == model.StateActive || hasFailedSince || isProtected || a.grant.isInstall()
 }
 
 // findDuplicate finds the account that the target would duplicate. It prefers the previous account, and then one

@@ -1,0 +1,42 @@
+package intake
+
+import (
+	"context"
+	"slices"
+
+	"github.com/grantd/grantd/internal/integration"
+	"github.com/grantd/grantd/internal/model"
+)
+
+// holdsPlace reports whether an account keeps others from its external account where transfers are forbidden. A refused
+// consent can break the account, and must not clear the way for a second try.
+func holdsPlace(m *Match) bool {
+	return m.State == model.StateActive || m.Reason == model.ReasonGrantReplaced
+}
+
+// isHeldElsewhere reports whether connecting an external account would be a transfer. A request for one of its accounts
+// is none, unless another one is active.
+func isHeldElsewhere(matches []Match, isRecipient func(*Match) bool) bool {
+	hasRecipient := slices.ContainsFunc(matches, func(m Match) bool { return isRecipient(&m) })
+	return slices.ContainsFunc(matches, func(m Match) bool {
+		isRival := m.State == model.StateActive || !hasRecipient && holdsPlace(&m)
+		return isRival && !isRecipient(&m)
+	})
+}
+
+// CheckTransfer returns [ErrConnectedElsewhere] if the variables of an import show that its consent would be a forbidden
+// transfer. Call it before the code is exchanged, while the other account still has its tokens.
+func (s *Service) CheckTransfer(ctx context.Context, in *integration.Integration, into model.Import, r Request) error {
+	if !in.ForbidsTransfers() {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
+	defer cancel()
+	matches, err := s.AccountsOfShop(ctx, in, "", into.Variables)
+	into.Credential = model.OAuthGrant{}
+	g := Grant{Import: into}
+	if err == nil && isHeldElsewhere(matches, func(m *Match) bool { return m.Ref == g.Ref || mayConnect(&g, &r, &m.AccountView) }) {
+		return ErrConnectedElsewhere
+	}
+	return err
+}
