@@ -87,6 +87,14 @@ func TestWhoGetsTheTokensOfALaterConsent(t *testing.T) {
 		"a reconnect where transfers are refused": {
 			script: "shops refuse-transfers; link ada acme/a; link ada acme/a further-scope; link ada acme/b reconnect", want: "acme/a ada",
 		},
+		"a refused transfer by the import of a session token": {
+			script: "shops refuse-transfers; import-token ada acme/a; import-token ada globex/a; import-token ada acme/a", want: "acme/a ada",
+		},
+		"the reconnect of an imported account where transfers are refused": {
+			script: "latest-only refuse-transfers; link ada acme/a; import ada globex/a; link ada globex/a", want: "acme/a needs_reauth grant_replaced, globex/a ada",
+		},
+		"a link for another shop":         {script: "shops; link ada acme/a confirm_url; link bob acme/a; confirm", want: "acme/a bob"},
+		"a link that allows another shop": {script: "shops; link ada acme/a confirm_url allow_other_identity; link bob acme/a; confirm", want: "acme/a ada"},
 		"a shop that moves where transfers are refused": {
 			script: "shops refuse-transfers; link ada acme/a; disconnect acme/a; link ada globex/a", want: "acme/a disconnected , globex/a ada",
 		},

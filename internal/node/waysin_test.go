@@ -141,7 +141,7 @@ var (
 	// A kind that stands more often is drawn more often.
 	oauthSteps = []string{
 		"link", "link", "link", "link", "confirm", "confirm", "confirm", "install", "install", "claim", "claim", "claim", "exchange", "exchange",
-		"device", "import", "refresh", "wrong-user", "uninstall", "identity-fails", "pause", "disconnect", "delete", "restart", "wait",
+		"device", "import", "import-token", "refresh", "wrong-user", "uninstall", "identity-fails", "pause", "disconnect", "delete", "restart", "wait",
 	}
 	keySteps = []string{"link", "link", "link", "confirm", "confirm", "wrong-user", "disconnect", "delete", "restart", "wait"}
 )
@@ -163,10 +163,10 @@ func drawStep(r *rand.Rand, kind string, isOAuth bool) wayStep {
 	isOneOf := func(kinds string) bool { return slices.Contains(strings.Fields(kinds), kind) }
 	oneOf := func(values ...string) string { return values[r.IntN(len(values))] }
 	sometimes := func() bool { return r.IntN(4) == 0 }
-	if isOneOf("link install exchange device import uninstall") {
+	if isOneOf("link install exchange device import import-token uninstall") {
 		s.person = oneOf(wayPeople...)
 	}
-	if isOneOf("link claim exchange device import refresh disconnect delete") {
+	if isOneOf("link claim exchange device import import-token refresh disconnect delete") {
 		s.account = oneOf(wayAccounts...)
 	}
 	if isOneOf("confirm wrong-user claim") && sometimes() {

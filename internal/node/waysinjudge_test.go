@@ -56,8 +56,9 @@ type wayJudge struct {
 	installsOf map[string][]string
 	isPaused   bool
 	sawProbe   bool
-	// hasRemovedUnknown is set once the application has had a grant revoked whose person grantd did not know.
+	// hasRemovedUnknown is set once the application has had a grant revoked while grantd did not know every person.
 	hasRemovedUnknown bool
+	mayBeUnknownUntil time.Time
 }
 
 func newWayJudge(p *player) *wayJudge {
@@ -81,7 +82,7 @@ func (j *wayJudge) exists(account string) bool {
 
 func (j *wayJudge) begin(i int) {
 	s := j.p.steps[i]
-	if slices.Contains([]string{"link", "claim", "exchange", "device", "import"}, s.kind) {
+	if slices.Contains([]string{"link", "claim", "exchange", "device", "import", "import-token"}, s.kind) {
 		j.aimAt(s)
 	}
 	j.mu.Lock()
@@ -91,9 +92,12 @@ func (j *wayJudge) begin(i int) {
 		j.isUnclear[i] = len(j.steps) > 1 || j.p.market.IdentityFails() || j.isPaused
 	}
 	j.isPaused = j.isPaused || s.kind == "pause"
+	if s.kind == "identity-fails" {
+		j.mayBeUnknownUntil = time.Now().Add(2 * time.Minute)
+	}
 	for _, name := range wayAccounts {
 		isUnknown := j.accounts[name].isActive() && !j.accounts[name].knowsPerson() || j.isUnclear[i] && j.aimedAt[name]
-		j.hasRemovedUnknown = j.hasRemovedUnknown || isUnknown && j.wasRemoved(name)
+		j.hasRemovedUnknown = j.hasRemovedUnknown || (isUnknown || time.Now().Before(j.mayBeUnknownUntil)) && j.wasRemoved(name)
 	}
 }
 
@@ -112,6 +116,9 @@ func (j *wayJudge) invalidatesEarlierTokens() bool {
 func (j *wayJudge) installed(i int, id string) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
+	for tenant, ids := range j.installsOf { // A further visit has the same id.
+		j.installsOf[tenant] = slices.DeleteFunc(ids, func(other string) bool { return other == id })
+	}
 	for _, a := range j.accounts {
 		if j.invalidatesEarlierTokens() && a.works() && a.grant.Owner == j.p.steps[i].person && j.isClear(i, a) {
 			j.installsOf[a.Tenant] = append(j.installsOf[a.Tenant], id)
@@ -172,7 +179,7 @@ func (j *wayJudge) check() (broken string) {
 	}
 	for name, a := range now {
 		j.wasHeld[a.grant.Name] = true
-		if a.works() && a.knowsPerson() && j.lastReason(name) != "identity_unknown" {
+		if a.works() && a.isNamed() && j.lastReason(name) != "identity_unknown" {
 			j.lastVerified[name] = a.grant.Owner
 		}
 		if had := j.accounts[name]; had.works() && a.State == wire.StateNeedsReauth && had.isNamed() {
@@ -323,7 +330,7 @@ func (j *wayJudge) wasRemoved(name string) bool {
 // checkLoss finds a working account that has paid for another step.
 func (j *wayJudge) checkLoss(name string, had seenAccount, now map[string]seenAccount) string {
 	a, earlier := now[name], j.present(had.grant)
-	isHandedOver := j.takesOthers[name] && a.State == wire.StateNeedsReauth && j.hasStep("uninstall") // to a grant that is gone
+	isHandedOver := (j.takesOthers[name] || !had.knowsPerson()) && a.State == wire.StateNeedsReauth && j.hasStep("uninstall") // to a grant that is gone
 	if !had.works() || j.wasRemoved(name) || isHandedOver {
 		return ""
 	}
@@ -341,7 +348,7 @@ func (j *wayJudge) checkLoss(name string, had seenAccount, now map[string]seenAc
 		return ""
 	}
 	s := j.p.steps[step]
-	isWider := s.addsScope || j.askedForMore[s.tenant()]
+	isWider := s.addsScope || j.askedForMore[s.tenant()] || strings.Contains(earlier.ReplacedBy, "read "+stricttest.DeviceScope)
 	switch {
 	case s.kind == "import", !j.isClear(step, had):
 	case s.kind == "install" && j.p.mode == stricttest.Shops:

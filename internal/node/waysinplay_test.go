@@ -202,6 +202,8 @@ func (p *player) do(i int, s wayStep) {
 		p.device(i, s)
 	case "import":
 		p.bring(i, s)
+	case "import-token":
+		p.importToken(i, s)
 	case "refresh":
 		_, _ = api.Refresh(ctx, s.account, nil)
 	case "uninstall":
@@ -380,15 +382,34 @@ func (p *player) exchange(i int, s wayStep) {
 	code := p.code(i, s.person, strings.Join(s.scopes(), " "))
 	e := wire.Exchange{Integration: "market", Scopes: s.scopes(), AllowOtherIdentity: s.allowsOthers, Reconnect: true, Code: wire.Secret(code)}
 	if p.mode == stricttest.Shops {
-		claims, err := json.Marshal(map[string]any{
-			"dest": "https://" + s.person + ".market.test", "aud": stricttest.MarketClient, "exp": time.Now().Unix() + 60, "code": code,
-		})
-		p.must(err)
-		encode := base64.RawURLEncoding.EncodeToString
-		unsigned := encode([]byte(`{"alg":"HS256"}`)) + "." + encode(claims)
-		e.Code, e.Token = "", wire.Secret(unsigned+"."+encode(signedWithSecret(unsigned)))
+		e.Code, e.Token = "", p.sessionToken(s.person, code)
 	}
 	_, _ = p.backend(i).Exchange(p.t.Context(), s.account, e)
+}
+
+func (p *player) sessionToken(shop, code string) wire.Secret {
+	claims, err := json.Marshal(map[string]any{
+		"dest": "https://" + shop + ".market.test", "aud": stricttest.MarketClient, "exp": time.Now().Unix() + 60, "code": code,
+	})
+	p.must(err)
+	encode := base64.RawURLEncoding.EncodeToString
+	unsigned := encode([]byte(`{"alg":"HS256"}`)) + "." + encode(claims)
+	return wire.Secret(unsigned + "." + encode(signedWithSecret(unsigned)))
+}
+
+// importToken imports a session token. Without on_transfer, a refused exchange leaves the token to its account, as in
+// release 1.1.0, which promises nothing to other accounts.
+func (p *player) importToken(i int, s wayStep) {
+	if p.mode != stricttest.Shops || !p.forbidTransfers {
+		return
+	}
+	_, _ = p.backend(i).CreateAccount(p.t.Context(), wire.NewAccount{
+		Tenant: s.tenant(), ID: s.id(), Integration: "market", Variables: map[string]string{"shop": s.person},
+		Credentials: wire.Credentials{
+			Type: wire.TypeTokenExchange, SubjectToken: p.sessionToken(s.person, p.code(i, s.person, "read")),
+			SubjectTokenType: "urn:ietf:params:oauth:token-type:id_token",
+		},
+	})
 }
 
 func (p *player) device(i int, s wayStep) {

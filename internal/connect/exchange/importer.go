@@ -45,6 +45,8 @@ func (im *Importer) Import(ctx context.Context, what model.Import, in *integrati
 	switch {
 	case errors.Is(err, model.ErrDisconnected): // An import would undo a disconnect during the exchange (I12).
 		return a, false, err
+	case err != nil && in.ForbidsTransfers() && im.mayBeTransfer(ctx, what.Ref, err):
+		return a, false, err
 	case err != nil:
 		what.Variables = e.Variables
 		return im.afterFailure(ctx, what, in, err)
@@ -53,6 +55,14 @@ func (im *Importer) Import(ctx context.Context, what model.Import, in *integrati
 	}
 	a, err = im.describe(ctx, what, e)
 	return a, done.Result == model.ExchangeCreated, err
+}
+
+// mayBeTransfer reports whether the session token of a failed exchange must not be stored. Its account would exchange it
+// later, and nothing would ask then whose shop that is.
+func (im *Importer) mayBeTransfer(ctx context.Context, ref model.Ref, failure error) bool {
+	a, err := im.Accounts.Account(ctx, ref)
+	isRefusal := errors.Is(failure, model.ErrExists) || errors.Is(failure, model.ErrOtherIdentity)
+	return isRefusal || err != nil || a.State != model.StateActive
 }
 
 // describe gives an account what the exchange has left out, such as the facts. The import does that, and spares the

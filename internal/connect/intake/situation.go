@@ -21,10 +21,6 @@ const (
 	clockMargin = 5 * time.Second
 )
 
-var errOtherShop = &model.Unavailable{
-	Err: model.ErrOtherIdentity, Reason: "the install is of another external account than the account has; a link with allow_other_identity accepts that",
-}
-
 func (g *Grant) external() External {
 	e := External{Variables: g.Variables, Facts: g.Facts}
 	if g.Profile != nil {
@@ -80,7 +76,7 @@ func (a *admission) gather(ctx context.Context) error {
 		return err
 	}
 	isPlainImport := len(a.matches) == 0 && !g.hasWaited() && !r.Waits && r.Refusal == nil && !a.mayHaveDuplicate()
-	if needsTarget := !g.isInstall() && (!isPlainImport || s.IsLent || r.IsClaim); needsTarget {
+	if needsTarget := !g.isInstall() && (!isPlainImport || s.IsLent || r.IsClaim || NamesShop(a.integration)); needsTarget {
 		var err error
 		if a.target, err = a.read(ctx, g.Ref); err != nil {
 			return err
@@ -275,7 +271,8 @@ func (a *admission) addsScopesTo(account *model.Account) bool {
 func hasLaterTokens(a *model.Account, g *Grant) bool {
 	expiriesAreKnown := !g.ExpiresAt.IsZero() && !a.Credential.ExpiryAssumed
 	hasChanged := a.State == model.StateActive && !a.UpdatedAt.Before(g.ReceivedAt)
-	return hasChanged && expiriesAreKnown && a.Credential.ExpiresAt.After(g.ExpiresAt)
+	wasRefreshedSince := g.hasWaited() && !a.Credential.LastRefreshAt.Before(g.ReceivedAt)
+	return hasChanged && (wasRefreshedSince || expiriesAreKnown && a.Credential.ExpiresAt.After(g.ExpiresAt))
 }
 
 // mayHaveLaterTokens also counts tokens that the provider has issued while the answer with the grant was on its way.
@@ -284,32 +281,4 @@ func mayHaveLaterTokens(a *model.Account, g *Grant) bool {
 	earliest.ReceivedAt, earliest.ExpiresAt = g.SentAt, g.ExpiresAt.Add(g.SentAt.Sub(g.ReceivedAt))
 	hasTheseTokens := a.Credential.ExpiresAt.Equal(g.ExpiresAt)
 	return !g.ExpiresAt.IsZero() && !hasTheseTokens && hasLaterTokens(a, &earliest)
-}
-
-// askTarget finds out whether the target would refuse the grant, if more than its own import depends on that.
-func (a *admission) askTarget(ctx context.Context) error {
-	g, s := &a.grant, &a.situation
-	matters := s.IsClaim || s.Waits && (s.Previous != nil || g.hasFailedLookup()) || s.IsLent
-	hasTokens := s.IsLent && s.previousIsRecipient()
-	if a.target == nil || !matters || hasTokens || s.Refusal != nil || s.HasDuplicate {
-		return nil
-	}
-	if s.IsClaim && !g.AllowOtherIdentity {
-		had, err := a.ExternalOf(ctx, &a.target.Account)
-		if err != nil {
-			return err
-		}
-		if a.target.Integration == g.Integration && isElsewhere(&a.integration.Entry, had, g.external()) {
-			s.TargetRefusal = errOtherShop
-			return nil
-		}
-	}
-	err := records.Persist(ctx, func() error {
-		_, err := a.cfg.Accounts.ImportNewer(ctx, g.Import, true)
-		return err
-	})
-	if isAccountsRefusal(err) {
-		s.TargetRefusal, err = err, nil
-	}
-	return err
 }

@@ -15,10 +15,11 @@ func holdsPlace(m *Match) bool {
 }
 
 // isHeldElsewhere reports whether connecting an external account would be a transfer. A request for one of its accounts
-// is none, unless another one is active.
+// is none, unless that is broken and another one is active.
 func isHeldElsewhere(matches []Match, isRecipient func(*Match) bool) bool {
 	hasRecipient := slices.ContainsFunc(matches, func(m Match) bool { return isRecipient(&m) })
-	return slices.ContainsFunc(matches, func(m Match) bool {
+	hasActiveRecipient := slices.ContainsFunc(matches, func(m Match) bool { return isRecipient(&m) && m.State == model.StateActive })
+	return !hasActiveRecipient && slices.ContainsFunc(matches, func(m Match) bool {
 		isRival := m.State == model.StateActive || !hasRecipient && holdsPlace(&m)
 		return isRival && !isRecipient(&m)
 	})

@@ -1,0 +1,52 @@
+package intake
+
+import (
+	"context"
+
+	"github.com/grantd/grantd/internal/connect/records"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/profile"
+)
+
+var errOtherShop = &model.Unavailable{
+	Err: model.ErrOtherIdentity, Reason: "the consent is of another external account than the account has; a link with allow_other_identity accepts that",
+}
+
+// askTarget finds out whether the target would refuse the grant, if more than its own import depends on that.
+func (a *admission) askTarget(ctx context.Context) error {
+	g, s := &a.grant, &a.situation
+	matters := s.IsClaim || s.Waits && (s.Previous != nil || g.hasFailedLookup()) || s.IsLent
+	hasTokens := s.IsLent && s.previousIsRecipient()
+	if a.target == nil || hasTokens || s.Refusal != nil || s.HasDuplicate {
+		return nil
+	}
+	if movesShop, err := a.movesShop(ctx); err != nil {
+		return err
+	} else if movesShop {
+		s.TargetRefusal = errOtherShop
+	}
+	if s.TargetRefusal != nil || !matters {
+		return nil
+	}
+	err := records.Persist(ctx, func() error {
+		_, err := a.cfg.Accounts.ImportNewer(ctx, g.Import, true)
+		return err
+	})
+	if isAccountsRefusal(err) {
+		s.TargetRefusal, err = err, nil
+	}
+	return err
+}
+
+// movesShop reports whether the grant is of another shop than its target, and the request does not allow that. The
+// application has named the shop of a link itself, so there the provider must have confirmed both shops.
+func (a *admission) movesShop(ctx context.Context) (bool, error) {
+	g, isClaim := &a.grant, a.situation.IsClaim
+	isReconnect := NamesShop(a.integration) && a.target.State != model.StateDisconnected
+	if g.AllowOtherIdentity || a.target.Integration != g.Integration || !isClaim && !isReconnect {
+		return false, nil
+	}
+	had, err := a.ExternalOf(ctx, &a.target.Account)
+	areConfirmed := profile.HasIDs(had.Profile) && profile.HasIDs(g.external().Profile)
+	return (isClaim || areConfirmed) && isElsewhere(&a.integration.Entry, had, g.external()), err
+}
