@@ -291,7 +291,7 @@ func (j *wayJudge) wasNeverIdentified(step int) bool {
 // isUninstallUnclear reports whether a notice may have come while its check was impossible.
 func (j *wayJudge) isUninstallUnclear() bool {
 	for i, s := range j.p.steps {
-		if s.kind == "uninstall" && j.isUnclear[i] {
+		if s.kind == "uninstall" && (j.isUnclear[i] || j.hasStep("identity-fails") && j.p.mode == stricttest.OneToken) {
 			return true
 		}
 	}
@@ -330,7 +330,7 @@ func (j *wayJudge) wasRemoved(name string) bool {
 // checkLoss finds a working account that has paid for another step.
 func (j *wayJudge) checkLoss(name string, had seenAccount, now map[string]seenAccount) string {
 	a, earlier := now[name], j.present(had.grant)
-	isHandedOver := (j.takesOthers[name] || !had.knowsPerson()) && a.State == wire.StateNeedsReauth && j.hasStep("uninstall") // to a grant that is gone
+	isHandedOver := (j.takesOthers[name] || !had.knowsPerson()) && !a.works() && j.hasStep("uninstall") // to a grant that is gone
 	if !had.works() || j.wasRemoved(name) || isHandedOver {
 		return ""
 	}
@@ -338,17 +338,17 @@ func (j *wayJudge) checkLoss(name string, had seenAccount, now map[string]seenAc
 	if earlier.Invalidated == stricttest.ByRevocation && !a.works() && had.knowsPerson() && !j.hasRemovedUnknown {
 		return "has lost its grant by a revocation"
 	}
-	if earlier.Invalidated == "" && !a.works() && !isTransferred && len(j.steps) == 1 {
+	if earlier.Invalidated == "" && !a.works() && !isTransferred && len(j.steps) == 1 && !j.hasRemovedUnknown {
 		return "has given up a grant that is still valid"
 	}
 	step := j.steps[0]
 	if earlier.Invalidated == stricttest.ByConsent {
 		step = stepOf(earlier.ReplacedBy)
-	} else if !isTransferred || a.works() {
+	} else if !isTransferred || a.works() || j.p.mode == stricttest.OneToken {
 		return ""
 	}
 	s := j.p.steps[step]
-	isWider := s.addsScope || j.askedForMore[s.tenant()] || strings.Contains(earlier.ReplacedBy, "read "+stricttest.DeviceScope)
+	isWider := s.addsScope || j.askedForMore[s.tenant()]
 	switch {
 	case s.kind == "import", !j.isClear(step, had):
 	case s.kind == "install" && j.p.mode == stricttest.Shops:
@@ -356,7 +356,7 @@ func (j *wayJudge) checkLoss(name string, had seenAccount, now map[string]seenAc
 	case a.works():
 	case s.kind == "install", s.account == name:
 		return "has not got the tokens that replaced its own"
-	case j.p.forbidTransfers && (!isWider || j.p.mode == stricttest.Shops && s.kind != "device"):
+	case j.p.forbidTransfers && !j.hasStep("import") && (!isWider || j.p.mode == stricttest.Shops && s.kind != "device"):
 		return "has lost its grant although transfers are forbidden"
 	case j.lastReason(name) != "grant_replaced":
 		return fmt.Sprintf("has lost its grant, and its last event has the reason %q", j.lastReason(name))

@@ -363,9 +363,11 @@ func (p *player) browse(i int, person, method, address string, form url.Values) 
 // agree returns the callback for an authorization request.
 func (p *player) agree(i int, person string, request *url.URL) string {
 	asked := request.Query()
-	back := url.Values{"state": {asked.Get("state")}, "code": {p.code(i, person, asked.Get("scope"))}}
+	isOfDevice := func(scope string) bool { return strings.HasPrefix(scope, stricttest.DeviceScope) }
+	scope := strings.Join(slices.DeleteFunc(strings.Fields(asked.Get("scope")), isOfDevice), " ")
+	back := url.Values{"state": {asked.Get("state")}, "code": {p.code(i, person, scope)}}
 	if shop, isShop := strings.CutSuffix(request.Host, ".market.test"); isShop {
-		back.Set("code", p.code(i, shop, asked.Get("scope")))
+		back.Set("code", p.code(i, shop, scope))
 		back.Set("shop", shop)
 		back = signedQuery(back, waySecret, time.Now())
 	}

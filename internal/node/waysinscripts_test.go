@@ -30,6 +30,7 @@ func TestKnownWaysIn(t *testing.T) {
 		"the app is uninstalled while its grant waits":     "independent; install ada; uninstall ada; claim acme/a",
 		"the account is connected after that uninstall":    "one-token; install ada; uninstall ada; link ada acme/a; claim acme/a",
 		"the person of a new account is named late":        "one-grant; identity-fails; link ada globex/a; wait; link ada acme/b; delete acme/a",
+		"an import comes between install and claim":        "shops; install bob; identity-fails; import bob acme/a; claim acme/a",
 		"an unverified reconnect waits":                    "latest-only; link ada acme/a; identity-fails; link ada acme/a confirm_url allow_other_identity",
 		"a grant is invalid before its person is known":    "latest-only; link ada acme/b confirm_url overlaps; install ada; claim acme/b further-scope; confirm back=1",
 		"an unidentified grant of a connected person ends": "one-grant; link ada acme/a; identity-fails; link ada acme/b confirm_url; wrong-user",

@@ -126,8 +126,7 @@ func (s *Situation) refusal() error {
 }
 
 func (s *Situation) isForbiddenTransfer() bool {
-	takesFromAnother := s.Previous != nil && s.Previous.IsActive && s.Previous.Role == Unrelated
-	return s.ForbidsTransfers && !s.IsInstall && (takesFromAnother || s.IsHeldElsewhere)
+	return s.ForbidsTransfers && s.IsHeldElsewhere && !s.IsInstall
 }
 
 // targetRefusesNow reports whether the target's refusal ends the request. A request that waits learns of it at its

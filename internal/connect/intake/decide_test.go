@@ -60,8 +60,7 @@ func brokenRule(s Situation, d Decision) string {
 	repairs := d.Action == Repair
 	drops := d.Action == Discard || d.Action == Identify
 	couldRepair := previous.MayBeRepaired && !previous.HasNewerTokens && !s.IsOutdated && !s.IsLent && !s.IsCopy
-	mayBeAnothers := previous.IsActive && previous.Role == Unrelated || s.IsHeldElsewhere
-	isProtected := s.ForbidsTransfers && mayBeAnothers && !s.IsInstall
+	isProtected := s.ForbidsTransfers && s.IsHeldElsewhere && !s.IsInstall
 	switch {
 	case (stores || repairs) && s.IsOutdated:
 		return "invalid tokens are stored"
@@ -116,12 +115,13 @@ func TestDecide(t *testing.T) {
 			Situation{Invalidates: true, TargetRefusal: model.ErrOtherIdentity, Previous: account(Unrelated)}, Decision{Action: Repair, Refusal: model.ErrOtherIdentity},
 		},
 		"a reinstall": {
-			Situation{Invalidates: true, Waits: true, IsInstall: true, ForbidsTransfers: true, Previous: account(Unrelated)}, Decision{Action: Repair, Waits: true},
+			Situation{Invalidates: true, Waits: true, IsInstall: true, ForbidsTransfers: true, IsHeldElsewhere: true, Previous: account(Unrelated)}, Decision{Action: Repair, Waits: true},
 		},
 		"a claim by the same tenant": {Situation{IsClaim: true, IsLent: true, Previous: account(Duplicate)}, Decision{Action: Leave}},
 		"a claim by another tenant":  {Situation{IsClaim: true, IsLent: true, Previous: account(Unrelated)}, Decision{Action: StoreInTarget, Transfers: true}},
 		"a claim that is a forbidden transfer": {
-			Situation{IsClaim: true, IsLent: true, ForbidsTransfers: true, Previous: account(Unrelated)}, Decision{Action: Leave, Refusal: ErrConnectedElsewhere},
+			Situation{IsClaim: true, IsLent: true, ForbidsTransfers: true, IsHeldElsewhere: true, Previous: account(Unrelated)},
+			Decision{Action: Leave, Refusal: ErrConnectedElsewhere},
 		},
 		"a shop whose earlier account is broken, where transfers are forbidden": {
 			Situation{Invalidates: true, ForbidsTransfers: true, Previous: &Previous{MayBeRepaired: true}}, Decision{Action: StoreInTarget},

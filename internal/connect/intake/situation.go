@@ -94,25 +94,6 @@ func (a *admission) gather(ctx context.Context) error {
 	return cmp.Or(a.describePrevious(), a.describeReconnected(ctx), a.askTarget(ctx))
 }
 
-// describeReconnected finds the recipient of a grant that has waited through an uninstall, if its holder may have
-// connected it again since. That account keeps its tokens, because the waiting ones may be invalid.
-func (a *admission) describeReconnected(ctx context.Context) error {
-	g, recipient := &a.grant, cmp.Or(a.duplicate, a.target)
-	if a.previous != nil || recipient == nil || !g.hasWaited() || a.roleOf(recipient) == Unrelated {
-		return nil
-	}
-	hasChanged := recipient.State == model.StateActive && recipient.UpdatedAt.After(g.ReceivedAt)
-	if !hasChanged || a.addsScopesTo(&recipient.Account) || !a.hadUninstallSince(ctx, g.Integration, g.SentAt) {
-		return nil
-	}
-	had, err := a.ExternalOf(ctx, &recipient.Account)
-	if err == nil && Compare(&a.integration.Entry, g.external(), had) == Same {
-		a.previous = recipient
-		a.situation.Previous = &Previous{Role: a.roleOf(recipient), IsActive: true, HasNewerTokens: true}
-	}
-	return err
-}
-
 // read returns an account, or nil if there is none.
 func (a *admission) read(ctx context.Context, ref model.Ref) (*model.AccountView, error) {
 	var found model.AccountView

@@ -1,7 +1,9 @@
 package intake
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
@@ -49,4 +51,28 @@ func (a *admission) movesShop(ctx context.Context) (bool, error) {
 	had, err := a.ExternalOf(ctx, &a.target.Account)
 	areConfirmed := profile.HasIDs(had.Profile) && profile.HasIDs(g.external().Profile)
 	return (isClaim || areConfirmed) && isElsewhere(&a.integration.Entry, had, g.external()), err
+}
+
+// describeReconnected finds out whether the recipient of a waiting grant has been connected again since, by a consent
+// or after an uninstall that may have invalidated the grant. That account keeps its tokens.
+func (a *admission) describeReconnected(ctx context.Context) error {
+	g, recipient := &a.grant, cmp.Or(a.duplicate, a.target)
+	if a.previous != nil || recipient == nil || !g.hasWaited() || a.roleOf(recipient) == Unrelated {
+		return nil
+	}
+	isMatch := slices.ContainsFunc(a.matches, func(m Match) bool { return m.Ref == recipient.Ref })
+	hasNewerTokens := isMatch && hasLaterTokens(&recipient.Account, g)
+	hasChanged := recipient.State == model.StateActive && recipient.UpdatedAt.After(g.ReceivedAt)
+	if !hasNewerTokens && hasChanged && !a.addsScopesTo(&recipient.Account) && a.hadUninstallSince(ctx, g.Integration, g.SentAt) {
+		had, err := a.ExternalOf(ctx, &recipient.Account)
+		if err != nil {
+			return err
+		}
+		hasNewerTokens = Compare(&a.integration.Entry, g.external(), had) == Same
+	}
+	if hasNewerTokens {
+		a.previous = recipient
+		a.situation.Previous = &Previous{Role: a.roleOf(recipient), IsActive: true, HasNewerTokens: true}
+	}
+	return nil
 }
