@@ -16,13 +16,25 @@ import (
 // accounts when it is first asked. Methods may be called concurrently.
 type revokedGrants struct {
 	read func(context.Context) (map[string]time.Time, error)
-	once sync.Once
+	// turn is a lock that is held across requests to other nodes. A mutex would stop the clock of a simulation.
+	turn chan struct{}
 	at   map[string]time.Time // of the last revocation, by the grant's id
 	err  error
 }
 
 func (o *Offboarding) revokedGrantsOf(j jobs.Job) *revokedGrants {
-	return &revokedGrants{read: func(ctx context.Context) (map[string]time.Time, error) { return o.readRevokedGrants(ctx, j) }}
+	read := func(ctx context.Context) (map[string]time.Time, error) { return o.readRevokedGrants(ctx, j) }
+	return &revokedGrants{read: read, turn: make(chan struct{}, 1)}
+}
+
+// get returns the time of the last revocation of each grant.
+func (r *revokedGrants) get(ctx context.Context) (map[string]time.Time, error) {
+	r.turn <- struct{}{}
+	defer func() { <-r.turn }()
+	if r.at == nil && r.err == nil {
+		r.at, r.err = r.read(ctx)
+	}
+	return r.at, r.err
 }
 
 func (o *Offboarding) readRevokedGrants(ctx context.Context, j jobs.Job) (map[string]time.Time, error) {
@@ -81,11 +93,11 @@ func (o *Offboarding) outcome(ctx context.Context, j jobs.Job, a model.AccountVi
 		return status, true, nil
 	}
 	for _, id := range o.wholeGrantIDs(&a.Account) {
-		revoked.once.Do(func() { revoked.at, revoked.err = revoked.read(ctx) })
-		if revoked.err != nil {
-			return status, false, revoked.err
+		revokedAt, err := revoked.get(ctx)
+		if err != nil {
+			return status, false, err
 		}
-		if at, found := revoked.at[id]; found && !at.Before(a.UpdatedAt) {
+		if at, found := revokedAt[id]; found && !at.Before(a.UpdatedAt) {
 			return model.RevocationStatus{Outcome: model.GrantRevoked, At: at, Reason: model.ReasonGrantShared}, true, nil
 		}
 	}
