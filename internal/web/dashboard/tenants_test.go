@@ -79,7 +79,10 @@ func TestTenantsPageShowsOnlyWhatTheKeyMayDo(t *testing.T) {
 	other := w.SignIn(t, apitest.GlobexKey)
 	other.Sees("/ui/tenants", "Globex Ltd")
 	other.SeesNot("/ui/tenants", "Acme")
-	if there, absent := other.Get(page), other.Get("/ui/tenants/none"); there.Code != http.StatusNotFound || apitest.TextOf(there) != apitest.TextOf(absent) {
+	there, absent := other.Get(page), other.Get("/ui/tenants/none")
+	pageTime := regexp.MustCompile(`<time .*?</time>`)
+	isSame := pageTime.ReplaceAllString(apitest.TextOf(there), "") == pageTime.ReplaceAllString(apitest.TextOf(absent), "")
+	if there.Code != http.StatusNotFound || !isSame {
 		t.Errorf("another tenant: %s\nno tenant: %s", apitest.TextOf(there), apitest.TextOf(absent))
 	}
 }
