@@ -68,7 +68,7 @@ var suites = []*suite{
 	{
 		name: "system", about: "real nodes with outside servers, databases and faults, and the manual's commands", flags: []string{"-p=3", "-parallel=4"},
 		tests: []pattern{
-			"tests/cluster", "tests/chaos", "tests/grants", "tests/manual", "tests/proxy", "tests/operations", "tests/kill",
+			"tests/cluster", "tests/chaos", "tests/grants", "tests/manual", "tests/proxy", "tests/balancer", "tests/operations", "tests/kill",
 			"tests/mcp", "tests/credentials", "tests/pages", "tests/authserver",
 			"bench:TestOnlyALockSavesTheGrant", "bench:TestKilledProcessesStartAgain", "bench:TestOthersAnswerForAProcessThatStaysAway",
 			"bench:TestReplicatedPostgres*",

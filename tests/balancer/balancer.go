@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -26,6 +27,25 @@ func Shipped(t *testing.T, name string, changes ...string) string {
 		}
 	}
 	return strings.NewReplacer(changes...).Replace(string(text))
+}
+
+// Programs are the balancers that deploy/balancer has files for.
+var Programs = []string{"haproxy", "nginx"}
+
+// Front runs one of [Programs] with its shipped file, in front of three nodes that speak plain HTTP, and returns its
+// URL. changes are as for [Shipped].
+func Front(t *testing.T, program string, nodes []string, changes ...string) string {
+	t.Helper()
+	addr := process.FreeAddr(t)
+	changes = append([]string{"n1:8420", nodes[0], "n2:8420", nodes[1], "n3:8420", nodes[2]}, changes...)
+	if program == "haproxy" {
+		config := Shipped(t, "haproxy.cfg", append(changes, "bind :8420", "bind "+addr)...)
+		Start(t, addr, "haproxy", "-db", "-f", rig.TempFile(t, config))
+	} else {
+		config := Shipped(t, "nginx.conf", append(changes, "listen 443 ssl", "listen "+addr, "proxy_pass https", "proxy_pass http")...)
+		StartNginx(t, addr, regexp.MustCompile(`(?m)^ *(proxy_)?ssl_.*$`).ReplaceAllString(config, ""))
+	}
+	return "http://" + addr
 }
 
 // StartNginx runs nginx until t ends, and waits until it listens at addr. config is the section http.

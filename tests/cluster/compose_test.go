@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/tests/balancer"
 	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/wire"
 )
@@ -39,7 +40,7 @@ func readCompose(t *testing.T, file string) map[string]composeService {
 }
 
 // addComposed adds the node of a service. Its container gets a new address at each start.
-func (c *cluster) addComposed(name string, service composeService, dns *nameServer) {
+func (c *cluster) addComposed(name string, service composeService, dns *balancer.NameServer) {
 	t := c.t
 	t.Helper()
 	box, env := newContainer(t), append(service.env(), "GRANTD_CLUSTER_SHARDS=6", "GRANTD_OUTGOING_ALLOW=127.0.0.1", process.FollowEveryReport)
@@ -53,7 +54,7 @@ func (c *cluster) addComposed(name string, service composeService, dns *nameServ
 	n.Binary = process.PublicCopy(t, n.Binary)
 	n.run = func(...string) *exec.Cmd {
 		n.host = newHost(t)
-		dns.set(name, n.host)
+		dns.Set(name, n.host)
 		return box.command(env, n.Binary, "serve", "--config", "/etc/grantd/grantd.yaml") // the command of the image
 	}
 	box.askNames(dns)
@@ -106,7 +107,7 @@ func TestComposedNode(t *testing.T) {
 func TestComposedNodesBehindHAProxy(t *testing.T) {
 	t.Parallel()
 	haproxy, services := process.Need(t, "haproxy"), readCompose(t, "../../deploy/compose/three.yaml")
-	c, dns := newClusterOf(t, time.Hour), startNameServer(t)
+	c, dns := newClusterOf(t, time.Hour), balancer.StartNameServer(t, newHost(t)+":53")
 	// The file says to run these commands first.
 	for _, args := range [][]string{
 		{process.GrantdBinary(t), "cluster", "init", "--nodes", "3", "--dir", c.path("nodes"), "--data", "/var/lib/grantd/data"},
@@ -127,12 +128,12 @@ func TestComposedNodesBehindHAProxy(t *testing.T) {
 	must(t, err)
 	must(t, os.WriteFile(box.path("/etc/haproxy.cfg"), []byte(strings.Replace(string(sample), "bind :8420", "bind "+host+":8420", 1)), 0o644))
 	box.askNames(dns)
-	balancer := box.command(nil, haproxy, "-db", "-f", "/etc/haproxy.cfg")
-	balancer.Stdout, balancer.Stderr = log, log
-	must(t, balancer.Start()) // before the nodes, as after a restart of the machine
+	front := box.command(nil, haproxy, "-db", "-f", "/etc/haproxy.cfg")
+	front.Stdout, front.Stderr = log, log
+	must(t, front.Start()) // before the nodes, as after a restart of the machine
 	t.Cleanup(func() {
-		_ = balancer.Process.Kill()
-		_ = balancer.Wait()
+		_ = front.Process.Kill()
+		_ = front.Wait()
 		if t.Failed() {
 			t.Log(log)
 		}

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/grantd/grantd/tests/balancer"
 )
 
 // imageUser is the user and the group of the container image.
@@ -56,9 +58,9 @@ func (c *container) hosts(lines ...string) {
 }
 
 // askNames lets the container look names up at a name server.
-func (c *container) askNames(s *nameServer) {
+func (c *container) askNames(s *balancer.NameServer) {
 	c.t.Helper()
-	c.replace("/etc/resolv.conf", "nameserver "+s.host)
+	c.replace("/etc/resolv.conf", "nameserver "+s.Addr.Addr().String())
 }
 
 // replace replaces a file at once, because programs in the container may read it now.

@@ -35,7 +35,7 @@ func (s site) startNginx(t *testing.T) {
 func (s site) startHAProxy(t *testing.T) {
 	changes := []string{"n1:8420", s.node, "bind :8420", "bind " + s.addr + " ssl crt " + s.pem + " alpn h2,http/1.1"}
 	if s.path != "" {
-		changes = append(changes, "default_backend nodes", "use_backend nodes if { path "+s.path+" } || { path_beg "+s.path+"/ }")
+		changes = append(changes, "acl grantd always_true", "acl grantd path_reg ^"+s.path+"(/|$)")
 	}
 	config := regexp.MustCompile(`server n[23].*`).ReplaceAllString(balancer.Shipped(t, "haproxy.cfg", changes...), "")
 	balancer.Start(t, s.addr, "haproxy", "-db", "-f", rig.TempFile(t, config))
