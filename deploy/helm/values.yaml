@@ -104,6 +104,20 @@ service:
   loadBalancerClass: ""
   loadBalancerSourceRanges: []
 
+# HAProxy between the Service and the nodes. With it, callers still get valid tokens while a majority of the
+# nodes is down. Its pods have the nodes' security contexts, priority, nodeSelector, tolerations and node affinity.
+balancer:
+  enabled: false
+  standby: false # true: its pods run, but the Service does not lead to them yet
+  image: haproxy:lts # version 2.6 or later
+  replicas: 3
+  clusterDomain: cluster.local # what follows .svc in the full name of a Service
+  resources:
+    requests: {cpu: 100m, memory: 128Mi}
+    limits: {memory: 512Mi}
+  podAnnotations: {}
+  podLabels: {}
+
 ingress:
   enabled: false
   className: ""
@@ -166,6 +180,11 @@ extraObjects: [] # further objects of the release; they are rendered as template
 
 # soft: nodes prefer different machines; hard: they need them; none.
 antiAffinity: soft
+
+# soft: nodes prefer an even spread over zones; hard: they need it; none. With soft or hard, each node learns its
+# zone, and shards move so that their replicas are in different zones. A constraint for topology.kubernetes.io/zone
+# in topologySpreadConstraints replaces the chart's.
+zones: none
 
 podDisruptionBudget:
   enabled: true

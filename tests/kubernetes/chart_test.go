@@ -70,6 +70,13 @@ outgoingProxy: {secretName: arrives-proxy}
 signIn: {secretName: arrives-signin}
 config: {signin: {issuer: "https://arrives-issuer", client_id: grantd}}
 restore: {from: "s3://arrives-backup"}
+balancer:
+  enabled: true
+  image: arrives-haproxy
+  clusterDomain: arrives-domain
+  resources: {limits: {example.com/arrives-share: 1}}
+  podAnnotations: {arrives-note: "1"}
+  podLabels: {arrives-tag: "1"}
 setup:
   resources: {limits: {example.com/arrives-resource: 1}}
   annotations: {arrives-job: "1"}
@@ -178,7 +185,7 @@ func TestWithAnAPIServer(t *testing.T) {
 	s := startServer(t)
 	for name, test := range map[string]func(*testing.T, *apiServer){
 		"it takes the chart": takesTheChart, "it takes an upgrade from the released chart": takesAnUpgrade, "the setup job": setupJob,
-		"Helm sees claims without a StatefulSet": seesClaims,
+		"Helm sees claims without a StatefulSet": seesClaims, "a pod learns its zone": learnsItsZone,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, s.in(t)) })
 	}
@@ -203,6 +210,7 @@ func takesTheChart(t *testing.T, s *apiServer) {
 		"all options":  {"certificates.from=cert-manager", "certificates.issuer.name=nodes", "serviceMonitor.enabled=true", "alerts.enabled=true", "ingress.enabled=true", "ingress.className=nginx", "networkPolicy.enabled=true", "antiAffinity=hard", "persistence.storageClassName=fast", "priorityClassName=high", "podAnnotations.a=b", "nodeSelector.disk=ssd"},
 		"a KMS":        {"kek=aws-kms://arn:aws:kms:eu-west-1:111122223333:alias/grantd", "serviceAccount.annotations.role=grantd", "config.log.level=debug"},
 		"five, own":    {"replicas=5", "existingSecret=mine", "service.type=LoadBalancer", "podDisruptionBudget.enabled=false", "antiAffinity=none"},
+		"balancer":     {"balancer.enabled=true", "zones=hard", "networkPolicy.enabled=true", "networkPolicy.callers[0].podSelector.matchLabels.app=crm"},
 		"one":          {"replicas=1"},
 		"renamed":      {"names.grantd-1=grantd-1b"},
 		"reused":       {"names=null"}, // the values of a release that did not have this one
@@ -238,6 +246,10 @@ func takesAnUpgrade(t *testing.T, s *apiServer) {
 	o.run("helm upgrade grantd " + quote(path) + " --no-hooks --reuse-values --set openshift=true")
 	if got := o.run("kubectl get statefulset grantd -o jsonpath='{..runAsUser}{..fsGroup}{..runAsNonRoot} {..seccompProfile.type}'"); got != "true RuntimeDefault" {
 		t.Errorf("on OpenShift, the pods have %s", got)
+	}
+	o.run("helm upgrade grantd " + quote(path) + " --no-hooks --reuse-values --set balancer.enabled=true,zones=soft")
+	if got := o.run("kubectl get deployment grantd-balancer -o jsonpath='{.spec.replicas} {..image} {..limits.memory}'"); got != "3 haproxy:lts 512Mi" {
+		t.Errorf("the balancer has %s", got)
 	}
 }
 

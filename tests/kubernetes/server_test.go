@@ -47,7 +47,8 @@ func startServer(t testing.TB) *apiServer {
 	s.start(exec.Command("kube-apiserver", "--etcd-servers", store, "--bind-address", "127.0.0.1", "--advertise-address", "127.0.0.1", "--endpoint-reconciler-type", "none", "--secure-port", s.port, "--service-cluster-ip-range", "10.96.0.0/16",
 		"--tls-cert-file", s.path("server.pem"), "--tls-private-key-file", s.path("server-key.pem"), "--client-ca-file", s.path("server.pem"), "--cert-dir", s.path("certs"),
 		"--service-account-issuer", "https://127.0.0.1", "--service-account-key-file", s.path("server-key.pem"), "--service-account-signing-key-file", s.path("server-key.pem"),
-		"--token-auth-file", s.path("tokens.csv"), "--kubelet-preferred-address-types", "InternalIP", "--authorization-mode", "RBAC", "--disable-admission-plugins", "ServiceAccount"), "Serving securely on")
+		"--token-auth-file", s.path("tokens.csv"), "--kubelet-preferred-address-types", "InternalIP", "--authorization-mode", "RBAC", "--disable-admission-plugins", "ServiceAccount",
+		"--feature-gates", "PodTopologyLabelsAdmission=true"), "Serving securely on")
 	s.config = s.path("kubeconfig")
 	s.write("kubeconfig", fmt.Sprintf(`{apiVersion: v1, kind: Config, current-context: c,
 clusters: [{name: c, cluster: {server: "https://127.0.0.1:%s", certificate-authority: %q}}],

@@ -21,6 +21,34 @@ app.kubernetes.io/name: grantd-setup
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
+{{- define "grantd.balancerSelector" -}}
+app.kubernetes.io/name: grantd-balancer
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{/* Marks the Service that leads to the nodes themselves, if the release has a balancer. */}}
+{{- define "grantd.readyLabel" -}}
+grantd.dev/service: ready
+{{- end }}
+
+{{/* Who may call the API, as `from` of a NetworkPolicy. */}}
+{{- define "grantd.callers" -}}
+{{ toYaml .Values.networkPolicy.callers }}
+# The setup job asks the cluster for its members.
+- podSelector:
+    matchLabels: {{- include "grantd.setupSelector" . | nindent 6 }}
+{{- end }}
+
+{{/* "true" if the nodes are spread over zones, and else nothing. */}}
+{{- define "grantd.hasZones" -}}
+{{ if has .Values.zones (list "soft" "hard") }}true{{ end }}
+{{- end }}
+
+{{/* Pods are prepared for more nodes than there are, so that a change of replicas restarts none. */}}
+{{- define "grantd.slots" -}}
+{{ ternary 16 99 (le (int .Values.replicas) 16) }}
+{{- end }}
+
 {{/* The labels of an object that has some of its own: `list $ LABELS`. */}}
 {{- define "grantd.labelsWith" -}}
 {{- $ := index . 0 -}}
@@ -147,6 +175,13 @@ env:
   - {name: GRANTD_CLUSTER_RPC, value: "[$(POD_IP)]:7947"}
   - {name: GRANTD_CLUSTER_TLS_CERT, value: /etc/grantd/cluster/$(POD_NAME).pem}
   - {name: GRANTD_CLUSTER_TLS_KEY, value: /etc/grantd/cluster/$(POD_NAME)-key.pem}
+  {{- $ownZone := false }}
+  {{- range .Values.env }}{{ $ownZone = or $ownZone (eq .name "GRANTD_CLUSTER_ZONE") }}{{ end }}
+  {{- if and (include "grantd.hasZones" .) (not $ownZone) }}
+  # Kubernetes 1.35 and later copy this label from the machine to the pod. Without it, the variable is empty.
+  - name: GRANTD_CLUSTER_ZONE
+    valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
+  {{- end }}
   {{- with (.Values.outgoingProxy).secretName }}
   - name: GRANTD_OUTGOING_PROXY
     valueFrom: {secretKeyRef: {name: {{ quote . }}, key: url}}

@@ -11,6 +11,7 @@ spec:
   jobLabel: app.kubernetes.io/name
   selector:
     matchLabels: {{- include "grantd.selector" . | nindent 6 }}
+      {{- if (.Values.balancer).enabled }}{{ include "grantd.readyLabel" . | nindent 6 }}{{ end }}
   endpoints:
     {{- $endpoint := dict "port" "http" "path" "/metrics" "scheme" (include "grantd.scheme" .) }}
     {{- if eq $endpoint.scheme "https" }}

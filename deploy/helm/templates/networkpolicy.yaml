@@ -12,12 +12,12 @@ spec:
   ingress:
     - ports:
         - {port: http}
-      {{- with .Values.networkPolicy.callers }}
-      from:
-        {{- toYaml . | nindent 8 }}
-        # The setup job asks the cluster for its members.
+      {{- if .Values.networkPolicy.callers }}
+      from: {{- include "grantd.callers" . | nindent 8 }}
+        {{- if (.Values.balancer).enabled }}
         - podSelector:
-            matchLabels: {{- include "grantd.setupSelector" $ | nindent 14 }}
+            matchLabels: {{- include "grantd.balancerSelector" . | nindent 14 }}
+        {{- end }}
       {{- end }}
     - ports:
         - {port: 7946}

@@ -11,7 +11,8 @@ metadata:
 spec:
   type: {{ .Values.service.type }}
   {{- include "grantd.fields" (pick .Values.service "ipFamilyPolicy" "ipFamilies" "externalTrafficPolicy" "loadBalancerClass" "loadBalancerSourceRanges") | nindent 2 }}
-  selector: {{- include "grantd.selector" . | nindent 4 }}
+  {{- $balanced := and (.Values.balancer).enabled (not (.Values.balancer).standby) }}
+  selector: {{- include (empty $balanced | ternary "grantd.selector" "grantd.balancerSelector") . | nindent 4 }}
   ports:
     - name: http
       port: {{ .Values.service.port }}

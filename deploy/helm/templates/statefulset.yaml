@@ -16,8 +16,7 @@
 {{- end }}
 {{- end }}
 {{- end }}
-{{- /* Pods mount the certificates of more pods than there are, so that a change of replicas restarts none. */}}
-{{- $slots := until (ternary 16 99 (le (int .Values.replicas) 16)) }}
+{{- $slots := until (include "grantd.slots" . | int) }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -63,8 +62,14 @@ spec:
       {{- $_ := set $affinity "podAntiAffinity" (dict "preferredDuringSchedulingIgnoredDuringExecution" (list (dict "weight" 100 "podAffinityTerm" $apart))) }}
       {{- end }}
       {{- $spread := list }}
+      {{- $addZones := include "grantd.hasZones" . }}
       {{- range .Values.topologySpreadConstraints }}
+      {{- $addZones = and $addZones (ne (toString .topologyKey) "topology.kubernetes.io/zone") }}
       {{- $spread = append $spread (hasKey . "labelSelector" | ternary . (merge (dict "labelSelector" $own) .)) }}
+      {{- end }}
+      {{- if $addZones }}
+      {{- $when := eq .Values.zones "hard" | ternary "DoNotSchedule" "ScheduleAnyway" }}
+      {{- $spread = append $spread (dict "maxSkew" 1 "topologyKey" "topology.kubernetes.io/zone" "whenUnsatisfiable" $when "labelSelector" $own) }}
       {{- end }}
       {{- include "grantd.fields" (dict "affinity" $affinity "topologySpreadConstraints" $spread) | nindent 6 }}
       {{- if or $restore .Values.extraInitContainers }}
