@@ -118,7 +118,8 @@ func (s *Store) erase(ctx context.Context, id string) error {
 	return err
 }
 
-// Erase erases the installs and visits that are about the deleted accounts of some tenants.
+// Erase erases the installs and visits that are about the deleted accounts of some tenants. An unidentified grant only
+// loses its target, because another account may need its tokens.
 func (rc *Receiver) Erase(ctx context.Context, tenants []string) error {
 	about := map[string]model.Ref{}
 	err := rc.store.records.Each(nil, func(id string, r *record) error {
@@ -130,13 +131,34 @@ func (rc *Receiver) Erase(ctx context.Context, tenants []string) error {
 	for id, ref := range about {
 		_, failed := rc.cfg.Accounts.Account(ctx, ref)
 		if errors.Is(failed, model.ErrNotFound) {
-			failed = rc.store.erase(ctx, id)
+			failed = rc.store.eraseAccount(ctx, id)
 		}
 		if !errors.Is(failed, connect.ErrNoInstall) {
 			err = errors.Join(err, failed)
 		}
 	}
 	return err
+}
+
+// eraseAccount removes what a record says about a deleted account.
+func (s *Store) eraseAccount(ctx context.Context, id string) error {
+	var isUnidentified bool
+	_, err := s.change(ctx, id, func(r *record) (bool, error) {
+		if isUnidentified = r.Step == stepIdentifying; !isUnidentified {
+			return false, nil
+		}
+		install, err := s.unseal(ctx, id, r)
+		if err != nil {
+			return false, err
+		}
+		// Without any target, the grant would count as an install, which may widen an account's scopes.
+		r.Target, install.user = model.Ref{Tenant: UnclaimedTenant, ID: id}.String(), ""
+		return true, s.seal(ctx, id, r, &install)
+	})
+	if isUnidentified && !errors.Is(err, model.ErrSealed) {
+		return err
+	}
+	return s.erase(ctx, id)
 }
 
 // revoke hands the grant of an expired install over to be revoked, if that is known to do no harm (I9). The revocation
