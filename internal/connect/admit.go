@@ -90,7 +90,7 @@ func (r *record) endingOf(a *model.AccountView, err error) ending {
 		return ending{outcome: OutcomeDone, missing: a.Scopes.Missing(), duplicate: a.ID}
 	case namesDuplicate:
 		return ending{outcome: OutcomeDuplicate, duplicate: refusal.Account.ID}
-	case errors.Is(err, intake.ErrDuplicate):
+	case intake.IsAlreadyConnected(err):
 		return ending{outcome: OutcomeDuplicate}
 	case errors.Is(err, intake.ErrOutdated):
 		return ending{outcome: OutcomeNotStored, reason: model.ReasonGrantReplaced}

@@ -24,7 +24,7 @@ const (
 	OutcomeRefused       Outcome = "refused"              // the provider answered with an error
 	OutcomeOtherIdentity Outcome = "other_identity"       // the user is not the one of the account
 	OutcomeUnidentified  Outcome = "identity_unavailable" // the provider failed to say who the user is
-	OutcomeDuplicate     Outcome = "already_connected"    // see [intake.ErrDuplicate]
+	OutcomeDuplicate     Outcome = "already_connected"    // see [intake.IsAlreadyConnected]
 	OutcomeIssuer        Outcome = "issuer_mismatch"
 	OutcomeNoCode        Outcome = "no_code"
 	OutcomeExchange      Outcome = "exchange_failed" // the provider did not give a token for the code

@@ -47,9 +47,9 @@ type Confirmed struct {
 // If a session's link has refused a duplicate, Confirm returns the existing account. The web component has chosen
 // that policy and asks the person what to do, so the application must send them back as after a success.
 //
-// Other errors: model.ErrNotFound for an unknown code; [ErrNotHeld]; [intake.ErrDuplicate]; and those with which the account refuses an
-// import, such as model.ErrOtherIdentity, which also drop the grant. After a temporary error, the confirmation may
-// have been recorded, and then [Connect.Sweep] stores the account.
+// Other errors: model.ErrNotFound for an unknown code; [ErrNotHeld]; [intake.ErrDuplicate]; [intake.ErrConnectedElsewhere];
+// and those with which the account refuses an import, such as model.ErrOtherIdentity, which also drop the grant. After a
+// temporary error, the confirmation may have been recorded, and then [Connect.Sweep] stores the account.
 func (c *Connect) Confirm(ctx context.Context, by Confirmation) (Confirmed, error) {
 	secret, name, ok := splitState(by.Code.Reveal())
 	if !ok {

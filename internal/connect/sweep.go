@@ -39,7 +39,7 @@ func (c *Connect) settle(ctx context.Context, name string, r *record) (err error
 	case h.Step == stepStarted && isOverdue:
 		err = c.dropAt(ctx, name, stepStarted, reasonNotConfirmed)
 	case h.Step == stepTaken && time.Since(h.TakenAt) >= lease:
-		if _, err = c.storeHeld(ctx, name, r); errors.Is(err, intake.ErrDuplicate) {
+		if _, err = c.storeHeld(ctx, name, r); intake.IsAlreadyConnected(err) {
 			err = nil
 		}
 	case h.Step == stepFailed:

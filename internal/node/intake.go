@@ -2,17 +2,50 @@ package node
 
 import (
 	"context"
+	"errors"
+	"net/http"
 
 	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/verdict"
 )
 
 func (core *Core) newIntake() *intake.Service {
 	return intake.New(intake.Config{
 		KV: linkKV{core.Member.WriteThrough(), core.host.KV()}, Accounts: connectAccounts{core}, Profiles: core.Registry.Profiles,
 		Integrations: core.Registry.Integrations, Revocations: core.Registry.Jobs.Revocations, Require: core.Member.Gate().Require, Logger: core.log,
-		Identify: func(ctx context.Context, g intake.Grant) error { return core.installReceiver.KeepUnidentified(ctx, g) },
+		Identify:           func(ctx context.Context, g intake.Grant) error { return core.installReceiver.KeepUnidentified(ctx, g) },
+		IsOnlyGrantRefused: core.isOnlyGrantRefused,
 	})
+}
+
+// isOnlyGrantRefused implements intake.Config.IsOnlyGrantRefused. Some endpoints refuse even valid tokens, so the
+// account's token must pass.
+func (core *Core) isOnlyGrantRefused(ctx context.Context, g *intake.Grant, a *model.Account) bool {
+	ofGrant := &model.Account{Integration: g.Integration, Variables: g.Variables, Facts: g.Facts}
+	if core.Quiet() {
+		return false
+	}
+	if _, isRefused := core.tryToken(ctx, ofGrant, model.Token{Kind: model.KindOAuth2, Secret: model.AccessTokenOf(g.Credential)}); !isRefused {
+		return false
+	}
+	token, err := core.Accounts().Token(ctx, a.Ref, 0)
+	if err != nil {
+		return false
+	}
+	isAccepted, _ := core.tryToken(ctx, a, token)
+	return isAccepted
+}
+
+// tryToken sends a token to the entry's facts_request, or else to its userinfo endpoint.
+func (core *Core) tryToken(ctx context.Context, a *model.Account, token model.Token) (isAccepted, isRefused bool) {
+	if in, exists := core.Registry.Integrations.Integration(a.Integration); exists && in.Entry.FactsRequest != nil {
+		probe, err := core.grants.ProbeAPI(ctx, a, token, "")
+		return err == nil && probe.Verdict == verdict.Accepted, err == nil && probe.Verdict == verdict.Refused
+	}
+	probe, err := core.grants.ProbeUserinfo(ctx, a, token)
+	failure, hasFailed := errors.AsType[*model.Failure](err)
+	return err == nil && probe.Offered, hasFailed && failure.Status == http.StatusUnauthorized
 }
 
 // Accounts implements intake.Accounts.

@@ -106,7 +106,7 @@ func (a *admission) checkOpen() error {
 
 // named adds the existing account to the refusal of a duplicate.
 func (a *admission) named(refusal error) error {
-	if a.duplicate != nil && errors.Is(refusal, ErrDuplicate) && !errors.Is(refusal, ErrConnectedElsewhere) {
+	if a.duplicate != nil && errors.Is(refusal, ErrDuplicate) {
 		return &DuplicateError{Account: a.duplicate.Ref}
 	}
 	return refusal

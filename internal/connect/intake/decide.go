@@ -31,7 +31,7 @@ type Situation struct {
 	Invalidates bool
 	// IsUnidentified is set if the provider has failed to name that external account.
 	IsUnidentified bool
-	// IsOutdated is set if a later consent has invalidated these tokens, or a refresh has spent them.
+	// IsOutdated is set if a later consent or an uninstall has invalidated these tokens, or a refresh has spent them.
 	IsOutdated bool
 	// IsLent is set if a repair has given these tokens to an account. IsCopy is set if they belong to an install or
 	// to a link, which decides about them itself.
@@ -113,12 +113,12 @@ func (s *Situation) refusal() error {
 	switch {
 	case s.Refusal != nil:
 		return s.Refusal
-	case s.HasDuplicate && s.RefusesDuplicate && !s.Waits:
-		return ErrDuplicate
 	case s.targetRefusesNow():
 		return s.TargetRefusal
 	case s.isForbiddenTransfer():
 		return cmp.Or(s.TargetRefusal, ErrConnectedElsewhere)
+	case s.HasDuplicate && s.RefusesDuplicate && !s.Waits:
+		return ErrDuplicate
 	case s.ForbidsTransfers && s.Invalidates && s.IsUnidentified && !s.IsInstall: // It may be a transfer.
 		return model.ErrProviderUnavailable
 	}
@@ -139,7 +139,7 @@ func (s *Situation) targetRefusesNow() bool {
 // actionAfter says what happens to the tokens of a request that is refused.
 func (s *Situation) actionAfter(refusal error) Action {
 	hasNewerTokens := s.IsOutdated || s.Previous != nil && s.Previous.HasNewerTokens
-	isRefusedDuplicate := s.HasDuplicate && errors.Is(refusal, ErrDuplicate) && !s.isForbiddenTransfer()
+	isRefusedDuplicate := s.HasDuplicate && errors.Is(refusal, ErrDuplicate)
 	switch {
 	case s.IsLent, s.IsCopy:
 		return Leave

@@ -129,6 +129,10 @@ func TestDecide(t *testing.T) {
 		"a refused duplicate whose tokens the consent has invalidated": {
 			Situation{Invalidates: true, HasDuplicate: true, RefusesDuplicate: true}, Decision{Action: StoreInDuplicate, Refusal: ErrDuplicate},
 		},
+		"a refused duplicate that is broken, while another tenant may not lose the grant": {
+			Situation{Invalidates: true, HasDuplicate: true, RefusesDuplicate: true, ForbidsTransfers: true, IsHeldElsewhere: true, Previous: account(Unrelated)},
+			Decision{Action: Repair, Refusal: ErrConnectedElsewhere},
+		},
 		"a refused duplicate whose tokens still work": {
 			Situation{HasDuplicate: true, RefusesDuplicate: true}, Decision{Action: Discard, Refusal: ErrDuplicate},
 		},
@@ -157,6 +161,7 @@ func TestOrderOfTwoConsents(t *testing.T) {
 	}{
 		"no earlier consent":                       {},
 		"itself":                                   {last: own, hasWaited: true},
+		"itself, after another has overlapped":     {last: consent{Token: own.Token, SentAt: own.SentAt, Overlaps: true}, hasWaited: true, want: order{overlaps: true}},
 		"an earlier one":                           {last: between("other", 1, 2)},
 		"an earlier one that was answered late":    {last: between("other", 9, 11), want: order{overlaps: true}},
 		"a later one that was answered first":      {last: between("other", 11, 11), want: order{isOutdated: true, overlaps: true}},

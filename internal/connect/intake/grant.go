@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
@@ -117,9 +116,10 @@ type ClaimPlan struct {
 var (
 	// ErrDuplicate means that a request has not created an account, because that is connected already.
 	ErrDuplicate = errors.New("the account is connected already")
-	// ErrConnectedElsewhere is an [ErrDuplicate] that names no account, because the caller may not see it (I7).
-	ErrConnectedElsewhere = fmt.Errorf("%w, and the integration forbids transfers", ErrDuplicate)
-	// ErrOutdated means that the tokens no longer work, because of a later consent or refresh.
+	// ErrConnectedElsewhere means that a request would be a forbidden transfer. It names no account, because the
+	// caller may not see that one (I7).
+	ErrConnectedElsewhere = errors.New("the account is connected already, and the integration forbids transfers")
+	// ErrOutdated means that the tokens no longer work, because of a later consent, refresh or uninstall.
 	ErrOutdated = errors.New("the grant was replaced")
 )
 
@@ -157,7 +157,12 @@ func isRevoked(err error) bool {
 
 // IsRefusal reports whether an error of [Service.Admit] is final. After any other, the call can be repeated.
 func IsRefusal(err error) bool {
-	return isEnded(err) || errors.Is(err, ErrDuplicate) || errors.Is(err, ErrOutdated) || isAccountsRefusal(err)
+	return isEnded(err) || IsAlreadyConnected(err) || errors.Is(err, ErrOutdated) || isAccountsRefusal(err)
+}
+
+// IsAlreadyConnected reports whether a request was refused because another account has its external account.
+func IsAlreadyConnected(err error) bool {
+	return errors.Is(err, ErrDuplicate) || errors.Is(err, ErrConnectedElsewhere)
 }
 
 func isAccountsRefusal(err error) bool {

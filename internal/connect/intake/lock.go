@@ -6,8 +6,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
-	"encoding/json"
-	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -55,6 +53,8 @@ type consent struct {
 	Token      []byte    `json:"token,omitempty"` // a short hash
 	SentAt     time.Time `json:"sent_at"`
 	ReceivedAt time.Time `json:"received_at,omitzero"`
+	// Overlaps is set once another consent has overlapped with this one, whose grant may still be waiting.
+	Overlaps bool `json:"overlaps,omitempty"`
 }
 
 func consentOf(g *Grant) consent {
@@ -73,7 +73,7 @@ type order struct {
 // arrived, so another consent of the same instant is later.
 func orderOf(own, last consent, hasWaited bool, now time.Time) order {
 	if last.SentAt.IsZero() || bytes.Equal(own.Token, last.Token) {
-		return order{}
+		return order{overlaps: last.Overlaps}
 	}
 	if hasWaited {
 		return order{isOutdated: !last.SentAt.Before(own.SentAt)}
@@ -117,6 +117,7 @@ func (a *admission) lockConsents(ctx context.Context) (unlock func()) {
 		if !a.order.isOutdated && !g.hasWaited() {
 			l.Last, l.KeepUntil = consentOf(g), instant.Max(l.KeepUntil, time.Now().UTC().Add(memory))
 		}
+		l.Last.Overlaps = l.Last.Overlaps || a.order.overlaps
 	})
 }
 
@@ -146,8 +147,8 @@ func (a *admission) isOutdated(ctx context.Context) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	l, _, err := a.load(key)
-	return orderOf(consentOf(&a.grant), l.Last, true, time.Now()).isOutdated, err
+	l, _, err := a.locks.Load(key)
+	return err == nil && orderOf(consentOf(&a.grant), l.Last, true, time.Now()).isOutdated, err
 }
 
 // AwaitTurn serialises the exchanges of codes and tokens for one shop, on all nodes, so that their order is known. It
@@ -182,7 +183,7 @@ func (s *Service) awaitLock(ctx context.Context, p model.Profile, scope []string
 func (s *Service) keyOf(ctx context.Context, p model.Profile, scope ...string) (key string, err error) {
 	err = records.Persist(ctx, func() error {
 		hash, err := s.cfg.Profiles.Fingerprint(ctx, p, scope...)
-		key = LockPrefix + base64.RawURLEncoding.EncodeToString(hash)
+		key = base64.RawURLEncoding.EncodeToString(hash)
 		return err
 	})
 	return key, err
@@ -193,20 +194,23 @@ func (s *Service) keyOf(ctx context.Context, p model.Profile, scope ...string) (
 func (s *Service) acquire(ctx context.Context, key string, breakAfter time.Duration, also func(*lockRecord)) (unlock func(), err error) {
 	owner, began := model.NewID(), time.Now()
 	for {
-		err = s.tryUpdate(ctx, key, func(l *lockRecord) error {
+		l, err := s.update(ctx, key, func(l *lockRecord) bool {
 			now := time.Now().UTC()
 			isTaken := l.Owner != "" && now.Before(cmp.Or(l.LockedUntil, l.KeepUntil))
 			switch {
 			case l.Owner == owner: // An earlier write has succeeded after all.
-				return errUnchanged
+				return false
 			case isTaken && (breakAfter == 0 || time.Since(began) < breakAfter):
-				return errLocked
+				return false
 			}
 			l.Owner, l.LockedUntil = owner, now.Add(lockTTL)
 			l.KeepUntil = instant.Max(l.KeepUntil, l.LockedUntil)
 			also(l)
-			return nil
+			return true
 		})
+		if err == nil && l.Owner != owner {
+			err = errLocked
+		}
 		if err == nil {
 			return func() { s.release(ctx, key, owner) }, nil
 		}
@@ -220,48 +224,22 @@ func (s *Service) acquire(ctx context.Context, key string, breakAfter time.Durat
 func (s *Service) release(ctx context.Context, key, owner string) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), releaseTimeout)
 	defer cancel()
-	err := s.update(ctx, key, func(l *lockRecord) error {
+	_, err := s.update(ctx, key, func(l *lockRecord) bool {
 		if l.Owner != owner {
-			return errUnchanged
+			return false
 		}
 		if l.Owner, l.LockedUntil = "", (time.Time{}); l.Last.SentAt.IsZero() {
 			l.KeepUntil = time.Now().UTC()
 		}
-		return nil
+		return true
 	})
 	if err != nil {
 		s.cfg.Logger.Warn("a lock could not be released; other consents of the same holder wait for it", "err", err)
 	}
 }
 
-// load reads a lock. One that is missing or cannot be decoded is free.
-func (s *Service) load(key string) (l lockRecord, rev uint64, err error) {
-	value, rev, err := s.cfg.KV.Get(key)
-	if errors.Is(err, model.ErrNotFound) {
-		return l, 0, nil
-	}
-	_ = json.Unmarshal(value, &l)
-	return l, rev, err
-}
-
-// errUnchanged ends an update without a write.
-var errUnchanged = errors.New("nothing to write")
-
-func (s *Service) update(ctx context.Context, key string, change func(*lockRecord) error) error {
-	return records.Retry(ctx, func() error { return s.tryUpdate(ctx, key, change) })
-}
-
-func (s *Service) tryUpdate(ctx context.Context, key string, change func(*lockRecord) error) error {
-	l, rev, err := s.load(key)
-	if err == nil {
-		err = change(&l)
-	}
-	if errors.Is(err, errUnchanged) {
-		return nil
-	} else if err != nil {
-		return err
-	}
-	value, _ := json.Marshal(l) // Its fields always encode.
-	_, err = s.cfg.KV.Put(ctx, key, rev, value)
-	return err
+// update is [records.Table.Change] without events.
+func (s *Service) update(ctx context.Context, key string, change func(*lockRecord) (write bool)) (*lockRecord, error) {
+	l, _, err := s.locks.Change(ctx, key, func(l *lockRecord) (bool, []model.Event, error) { return change(l), nil, nil })
+	return l, err
 }

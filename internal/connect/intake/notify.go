@@ -51,7 +51,13 @@ func (a *admission) isInDoubt(ctx context.Context) bool {
 		return a.order.overlaps
 	}
 	hasRival := a.situation.Previous != nil && a.situation.Previous.HasNewerTokens
-	return hasRival || time.Since(g.ReceivedAt) > staleGrant || a.hadUninstallSince(ctx, g.Integration, g.SentAt)
+	return hasRival || a.order.overlaps || a.mayBeUninstalled(ctx)
+}
+
+// mayBeUninstalled reports whether the app may have been uninstalled while the grant waited.
+func (a *admission) mayBeUninstalled(ctx context.Context) bool {
+	g := &a.grant
+	return time.Since(g.ReceivedAt) > staleGrant || a.hadUninstallSince(ctx, g.Integration, g.SentAt)
 }
 
 // hasLostTokens reports whether an account has to learn of the consent now.

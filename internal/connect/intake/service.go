@@ -52,17 +52,23 @@ type Config struct {
 	// Identify keeps a grant whose external account is not known, asks the provider for a while, and admits the grant
 	// again with a refusal. It may be nil.
 	Identify func(context.Context, Grant) error
-	Logger   *slog.Logger
+	// IsOnlyGrantRefused reports whether the provider refuses the access token of a grant in a request in which it accepts
+	// that of an account. It returns false if the provider cannot be asked. It may be nil.
+	IsOnlyGrantRefused func(context.Context, *Grant, *model.Account) bool
+	Logger             *slog.Logger
 }
 
 // Service admits new grants. All its state is in the replicated store, and its methods may be called concurrently.
 type Service struct {
 	cfg    Config
+	locks  records.Table[lockRecord]
 	places []Place
 }
 
 // New returns a Service. It starts nothing.
-func New(c Config) *Service { return &Service{cfg: c} }
+func New(c Config) *Service {
+	return &Service{cfg: c, locks: records.Table[lockRecord]{KV: c.KV, Prefix: LockPrefix}}
+}
 
 // integration returns an integration. One that was deleted has no settings.
 func (s *Service) integration(id string) *integration.Integration {

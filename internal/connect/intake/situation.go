@@ -91,7 +91,11 @@ func (a *admission) gather(ctx context.Context) error {
 	}
 	s.HasDuplicate = a.duplicate != nil
 	s.IsHeldElsewhere = isHeldElsewhere(a.matches, func(m *Match) bool { return a.roleOf(&m.AccountView) != Unrelated })
-	return cmp.Or(a.describePrevious(), a.describeReconnected(ctx), a.askTarget(ctx))
+	if err := cmp.Or(a.describePrevious(), a.describeReconnected(ctx), a.askTarget(ctx)); err != nil {
+		return err
+	}
+	s.IsOutdated = s.IsOutdated || a.wouldBreakRecipient(ctx)
+	return nil
 }
 
 // read returns an account, or nil if there is none.

@@ -4,11 +4,15 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/profile"
 )
+
+// probeTimeout bounds the questions to the provider about a grant that has waited.
+const probeTimeout = 5 * time.Second
 
 var errOtherShop = &model.Unavailable{
 	Err: model.ErrOtherIdentity, Reason: "the consent is of another external account than the account has; a link with allow_other_identity accepts that",
@@ -75,4 +79,22 @@ func (a *admission) describeReconnected(ctx context.Context) error {
 		a.situation.Previous = &Previous{Role: a.roleOf(recipient), IsActive: true, HasNewerTokens: true}
 	}
 	return nil
+}
+
+// wouldBreakRecipient reports whether a grant that was uninstalled while it waited is about to replace working tokens.
+func (a *admission) wouldBreakRecipient(ctx context.Context) bool {
+	g, recipient := &a.grant, cmp.Or(a.duplicate, a.target)
+	if a.cfg.IsOnlyGrantRefused == nil || !g.hasWaited() || g.Kind() != model.KindOAuth2 || a.integration.Pause.On() {
+		return false
+	}
+	d := Decide(a.situation)
+	isStored := d.Action == StoreInTarget || d.Action == StoreInDuplicate
+	replacesTokens := isStored && recipient != nil && recipient.State == model.StateActive && recipient.Integration == g.Integration
+	hasExpired := !g.ExpiresAt.IsZero() && time.Until(g.ExpiresAt) < probeTimeout+clockMargin // Its refresh token may still work.
+	if !replacesTokens || hasExpired || !a.mayBeUninstalled(ctx) {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	return a.cfg.IsOnlyGrantRefused(ctx, g, &recipient.Account)
 }

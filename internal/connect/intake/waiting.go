@@ -137,10 +137,10 @@ func (s *Service) NoteUninstall(ctx context.Context, integration string) {
 	defer cancel()
 	key, err := s.keyOf(ctx, model.Profile{}, "uninstall", integration)
 	if err == nil {
-		err = s.update(ctx, key, func(l *lockRecord) error {
+		_, err = s.update(ctx, key, func(l *lockRecord) bool {
 			now := time.Now().UTC()
 			l.Last, l.KeepUntil = consent{SentAt: now}, now.Add(2*staleGrant)
-			return nil
+			return true
 		})
 	}
 	if err != nil {
@@ -153,6 +153,6 @@ func (s *Service) hadUninstallSince(ctx context.Context, integration string, sin
 	if err != nil {
 		return true
 	}
-	l, _, err := s.load(key)
+	l, _, err := s.locks.Load(key)
 	return err != nil || l.Last.SentAt.After(since.Add(-clockMargin))
 }

@@ -31,7 +31,8 @@ type Table[R any] struct {
 	KV KV
 	// Prefix and the name of a record are its key.
 	Prefix string
-	// NotFound is the error for a record that does not exist.
+	// NotFound is the error for a record that does not exist. If it is nil, such a record is read as an empty one,
+	// and so is one that cannot be decoded.
 	NotFound error
 	// Clock keeps a clock that has jumped from expiring records.
 	Clock *clock.Watch
@@ -40,14 +41,16 @@ type Table[R any] struct {
 // Load reads a record.
 func (t *Table[R]) Load(name string) (*R, uint64, error) {
 	value, rev, err := t.KV.Get(t.Prefix + name)
-	if errors.Is(err, model.ErrNotFound) {
+	r := new(R)
+	switch {
+	case errors.Is(err, model.ErrNotFound) && t.NotFound == nil:
+		return r, 0, nil
+	case errors.Is(err, model.ErrNotFound):
 		return nil, 0, t.NotFound
-	}
-	if err != nil {
+	case err != nil:
 		return nil, 0, err
 	}
-	r := new(R)
-	if err := json.Unmarshal(value, r); err != nil {
+	if err := json.Unmarshal(value, r); err != nil && t.NotFound != nil {
 		return nil, 0, fmt.Errorf("record in %s: %w", t.Prefix, err)
 	}
 	return r, rev, nil
