@@ -14,7 +14,8 @@ import (
 )
 
 // TestEveryWayIn plays random scripts of all that can bring, change or remove a grant. waysinplay_test.go has the
-// steps, and waysinjudge_test.go the promises. A failure is shrunk to a short script.
+// steps, and waysinjudge_test.go, waysinanswers_test.go and waysinpromises_test.go the promises.
+// A failure is shrunk to a short script.
 
 var (
 	waysInSeeds = flag.Uint64("waysin.seeds", 40, "how many scripts TestEveryWayIn plays")
@@ -28,11 +29,10 @@ const keyForms stricttest.Mode = "key-forms"
 func TestEveryWayIn(t *testing.T) {
 	long(t)
 	t.Parallel()
-	modes := []stricttest.Mode{stricttest.Independent, stricttest.OneGrant, stricttest.LatestOnly, stricttest.Shops, stricttest.OneToken, keyForms, stricttest.LatestOnly, stricttest.Shops}
 	for seed := *waysInFirst; seed < *waysInFirst+*waysInSeeds; seed++ {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			t.Parallel()
-			s := drawScript(rand.New(rand.NewPCG(seed, 0)), modes[seed%uint64(len(modes))])
+			s := scriptOf(seed)
 			if broken := playInBubble(t, s, *waysInNodes); broken != "" {
 				s, broken = shrink(t, s, broken)
 				t.Errorf("%s\n%s", s, broken)
@@ -104,8 +104,15 @@ type wayStep struct {
 	confirms     bool // The link has a confirm_url.
 	allowsOthers bool
 	addsScope    bool
-	// overlaps delays the provider's answer until the next step has begun.
+	// overlaps delays a message until the next step has begun. That is the provider's answer, unless late names another.
 	overlaps bool
+	late     stricttest.Message
+	// losesAnswer lets the provider issue tokens that never arrive.
+	losesAnswer bool
+	// isStranger opens a claim in another browser than the installer's.
+	isStranger bool
+	// isSilent leaves out the notice of an uninstall.
+	isSilent bool
 }
 
 func (s wayStep) String() string {
@@ -115,7 +122,8 @@ func (s wayStep) String() string {
 		isSet bool
 	}{
 		{fmt.Sprint("back=", s.back), s.back > 0}, {"confirm_url", s.confirms}, {"allow_other_identity", s.allowsOthers},
-		{"further-scope", s.addsScope}, {"overlaps", s.overlaps},
+		{"further-scope", s.addsScope}, {"overlaps", s.overlaps}, {"late-" + string(s.late), s.late != ""},
+		{"loses-answer", s.losesAnswer}, {"stranger", s.isStranger}, {"silent", s.isSilent},
 	} {
 		if option.isSet {
 			words = append(words, option.name)
@@ -142,9 +150,15 @@ var (
 	oauthSteps = []string{
 		"link", "link", "link", "link", "confirm", "confirm", "confirm", "install", "install", "claim", "claim", "claim", "exchange", "exchange",
 		"device", "import", "import-token", "refresh", "wrong-user", "uninstall", "identity-fails", "pause", "disconnect", "delete", "restart", "wait",
+		"revoke-all",
 	}
 	keySteps = []string{"link", "link", "link", "confirm", "confirm", "wrong-user", "disconnect", "delete", "restart", "wait"}
 )
+
+func scriptOf(seed uint64) script {
+	modes := []stricttest.Mode{stricttest.Independent, stricttest.OneGrant, stricttest.LatestOnly, stricttest.Shops, stricttest.OneToken, keyForms, stricttest.LatestOnly, stricttest.Shops}
+	return drawScript(rand.New(rand.NewPCG(seed, 0)), modes[seed%uint64(len(modes))])
+}
 
 func drawScript(r *rand.Rand, mode stricttest.Mode) script {
 	kinds := oauthSteps
@@ -152,19 +166,39 @@ func drawScript(r *rand.Rand, mode stricttest.Mode) script {
 		kinds = keySteps
 	}
 	s := script{mode: mode, forbidTransfers: r.IntN(4) == 0}
-	for range 5 + r.IntN(25) {
-		s.steps = append(s.steps, drawStep(r, kinds[r.IntN(len(kinds))], mode != keyForms))
+	// A script leaves some kinds out, and may have one person only, so that the other steps meet more often.
+	isLeftOut := map[string]bool{}
+	for _, kind := range kinds {
+		isLeftOut[kind] = !slices.Contains([]string{"link", "confirm", "claim"}, kind) && r.IntN(5) < 2
+	}
+	people := wayPeople[:len(wayPeople)-r.IntN(3)/2]
+	for length := 5 + r.IntN(20); len(s.steps) < length; {
+		if kind := kinds[r.IntN(len(kinds))]; !isLeftOut[kind] && s.isReadyFor(kind) {
+			s.steps = append(s.steps, drawStep(r, kind, mode, people))
+		}
 	}
 	return s
 }
 
-func drawStep(r *rand.Rand, kind string, isOAuth bool) wayStep {
-	s := wayStep{kind: kind}
+// isReadyFor reports whether one of the last steps may have left something for a kind of step.
+func (s script) isReadyFor(kind string) bool {
+	last := s.steps[max(len(s.steps)-4, 0):]
+	switch kind {
+	case "confirm", "wrong-user":
+		return slices.ContainsFunc(last, func(step wayStep) bool { return step.confirms })
+	case "claim":
+		return slices.ContainsFunc(last, isKind("install"))
+	}
+	return true
+}
+
+func drawStep(r *rand.Rand, kind string, mode stricttest.Mode, people []string) wayStep {
+	s, isOAuth := wayStep{kind: kind}, mode != keyForms
 	isOneOf := func(kinds string) bool { return slices.Contains(strings.Fields(kinds), kind) }
 	oneOf := func(values ...string) string { return values[r.IntN(len(values))] }
 	sometimes := func() bool { return r.IntN(4) == 0 }
 	if isOneOf("link install exchange device import import-token uninstall") {
-		s.person = oneOf(wayPeople...)
+		s.person = oneOf(people...)
 	}
 	if isOneOf("link claim exchange device import import-token refresh disconnect delete") {
 		s.account = oneOf(wayAccounts...)
@@ -183,5 +217,11 @@ func drawStep(r *rand.Rand, kind string, isOAuth bool) wayStep {
 		s.confirms = r.IntN(2) == 0
 	}
 	s.overlaps = isOneOf("link install exchange") && isOAuth && sometimes()
+	if s.overlaps {
+		s.late = stricttest.Message(oneOf("", string(stricttest.TokenRequest), string(stricttest.IdentityAnswer)))
+	}
+	s.losesAnswer = isOneOf("link install exchange") && isOAuth && r.IntN(16) == 0
+	s.isStranger = kind == "claim" && r.IntN(12) == 0
+	s.isSilent = kind == "uninstall" && mode == stricttest.Shops && r.IntN(2) == 0
 	return s
 }

@@ -3,6 +3,7 @@ package node_test
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,9 +19,12 @@ import (
 type seenAccount struct {
 	wire.Account
 	grant stricttest.Grant // zero: the account gives no token
+	token wire.Secret
 }
 
 func (a seenAccount) isActive() bool { return a.State == wire.StateActive }
+
+func (a seenAccount) isGone() bool { return a.State == "" || a.State == wire.StateDisconnected }
 
 // isNamed reports whether grantd can find the account by its holder. After an import, that takes a while.
 func (a seenAccount) isNamed() bool { return a.Holder != nil || len(a.Organisations) > 0 }
@@ -42,14 +46,30 @@ type wayJudge struct {
 	// aimedAt has the accounts that a step has tried to connect since the last check, and takesOthers those for which
 	// the application has allowed another person in such a step.
 	aimedAt, takesOthers map[string]bool
+	// mayConnect has the accounts of aimedAt that need no further confirmation.
+	mayConnect map[string]bool
+	answers    []wayAnswer // since the last check
+	// consentOf has the person or shop of each step's consent, and owners all those that each account has had.
+	consentOf map[int]string
+	owners    map[string][]string
+	beganAt   map[int]time.Time
+	// installedIn and installedAt have the step and the time at which an install has last arrived.
+	installedIn map[string]int
+	installedAt map[string]time.Time
+	// isClaimed has the installs that were claimed before the last check, and nowClaimed the later ones.
+	isClaimed  map[string]bool
+	nowClaimed []string
 	// askedForMore has the tenants that have asked for the further scope.
 	askedForMore map[string]bool
 	// isUnclear has the steps in which grantd could not know whose tokens were invalidated, or in which order.
 	isUnclear map[int]bool
+	// isOnlyUnnamed has those in which only the identity requests have failed, which grantd can repeat.
+	isOnlyUnnamed map[int]bool
 	// wasHeld has the grants that an account has had.
 	wasHeld map[string]bool
 	// lostTo has, for each account that has lost its grant, the code of the consent that invalidated it.
 	lostTo map[string]string
+	lostAt map[string]time.Time
 	// lastVerified has the person of each account's last consent that was not reported as unverified.
 	lastVerified map[string]string
 	// installsOf has the installs that are about an account of each tenant.
@@ -65,7 +85,9 @@ func newWayJudge(p *player) *wayJudge {
 	return &wayJudge{
 		p: p, accounts: map[string]seenAccount{}, aimedAt: map[string]bool{}, takesOthers: map[string]bool{}, askedForMore: map[string]bool{},
 		isUnclear: map[int]bool{}, wasHeld: map[string]bool{}, lostTo: map[string]string{}, installsOf: map[string][]string{},
-		lastVerified: map[string]string{},
+		lastVerified: map[string]string{}, mayConnect: map[string]bool{}, consentOf: map[int]string{}, owners: map[string][]string{},
+		beganAt: map[int]time.Time{}, installedIn: map[string]int{}, installedAt: map[string]time.Time{}, isClaimed: map[string]bool{},
+		isOnlyUnnamed: map[int]bool{}, lostAt: map[string]time.Time{},
 	}
 }
 
@@ -83,13 +105,14 @@ func (j *wayJudge) exists(account string) bool {
 func (j *wayJudge) begin(i int) {
 	s := j.p.steps[i]
 	if slices.Contains([]string{"link", "claim", "exchange", "device", "import", "import-token"}, s.kind) {
-		j.aimAt(s)
+		j.aimAt(s, !s.confirms)
 	}
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	j.steps = append(j.steps, i)
+	j.steps, j.beganAt[i] = append(j.steps, i), time.Now()
 	for _, i := range j.steps {
-		j.isUnclear[i] = len(j.steps) > 1 || j.p.market.IdentityFails() || j.isPaused
+		j.isUnclear[i] = len(j.steps) > 1 && !j.areOrderedTwins() || j.p.market.IdentityFails() || j.isPaused
+		j.isOnlyUnnamed[i] = len(j.steps) == 1 && !j.isPaused
 	}
 	j.isPaused = j.isPaused || s.kind == "pause"
 	if s.kind == "identity-fails" {
@@ -101,10 +124,19 @@ func (j *wayJudge) begin(i int) {
 	}
 }
 
-func (j *wayJudge) aimAt(s wayStep) {
+// areOrderedTwins reports whether two overlapping steps are the same plain link, and grantd can know their order.
+func (j *wayJudge) areOrderedTwins() bool {
+	first, second := j.p.steps[j.steps[0]], j.p.steps[j.steps[1]]
+	isOrdered := j.p.mode == stricttest.Shops || first.late == stricttest.IdentityAnswer
+	first.overlaps, first.late = false, ""
+	return len(j.steps) == 2 && isOrdered && first == second && first == wayStep{kind: "link", person: first.person, account: first.account}
+}
+
+func (j *wayJudge) aimAt(s wayStep, mayConnect bool) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	j.aimedAt[s.account] = true
+	j.mayConnect[s.account] = j.mayConnect[s.account] || mayConnect
 	j.takesOthers[s.account] = j.takesOthers[s.account] || s.allowsOthers || s.kind == "import"
 	j.askedForMore[s.tenant()] = j.askedForMore[s.tenant()] || s.addsScope
 }
@@ -116,6 +148,9 @@ func (j *wayJudge) invalidatesEarlierTokens() bool {
 func (j *wayJudge) installed(i int, id string) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
+	j.installedIn[id], j.installedAt[id] = i, time.Now()
+	delete(j.isClaimed, id)
+	j.nowClaimed = slices.DeleteFunc(j.nowClaimed, func(other string) bool { return other == id })
 	for tenant, ids := range j.installsOf { // A further visit has the same id.
 		j.installsOf[tenant] = slices.DeleteFunc(ids, func(other string) bool { return other == id })
 	}
@@ -158,7 +193,7 @@ func (j *wayJudge) look() map[string]seenAccount {
 		}
 		j.p.must(err)
 		token, _ := api.Token(ctx, name, 0)
-		all[name] = seenAccount{a, j.p.market.GrantOf(token.AccessToken.Reveal() + token.APIKey.Reveal() + token.Values["api_key"].Reveal())}
+		all[name] = seenAccount{a, j.p.market.GrantOf(token.AccessToken.Reveal() + token.APIKey.Reveal() + token.Values["api_key"].Reveal()), token.AccessToken}
 	}
 	return all
 }
@@ -173,22 +208,34 @@ func (j *wayJudge) check() (broken string) {
 	for _, pause := range []time.Duration{4 * time.Second, 70 * time.Second, 4 * time.Minute} {
 		time.Sleep(pause)
 		now = j.look()
+		j.checkPromptly(now)
 		if broken = j.compare(now); broken == "" {
 			break
 		}
 	}
 	for name, a := range now {
 		j.wasHeld[a.grant.Name] = true
+		if j.aimedAt[name] && !a.works() && !a.isGone() || j.aimedAt[name] && len(j.steps) > 1 { // It may have had anybody's grant for a moment.
+			j.owners[name] = append(j.owners[name], wayPeople...)
+		} else if a.grant.Owner != "" {
+			j.owners[name] = append(j.owners[name], a.grant.Owner)
+		}
 		if a.works() && a.isNamed() && j.lastReason(name) != "identity_unknown" {
 			j.lastVerified[name] = a.grant.Owner
 		}
 		if had := j.accounts[name]; had.works() && a.State == wire.StateNeedsReauth && had.isNamed() {
-			j.lostTo[name] = j.present(had.grant).ReplacedBy
+			j.lostTo[name], j.lostAt[name] = j.present(had.grant).ReplacedBy, time.Now()
 		} else if a.State != wire.StateNeedsReauth {
 			delete(j.lostTo, name)
 		}
 	}
+	for _, install := range j.nowClaimed {
+		j.isClaimed[install] = true
+	}
+	maps.DeleteFunc(j.lostTo, func(name, _ string) bool { return now[name].isGone() })
 	j.accounts, j.steps = now, nil
+	j.answers, j.nowClaimed = nil, nil
+	clear(j.mayConnect)
 	clear(j.aimedAt)
 	clear(j.takesOthers)
 	return cmp.Or(j.broken, broken)
@@ -214,7 +261,7 @@ func (j *wayJudge) compare(now map[string]seenAccount) string {
 	holders := map[string]string{}
 	for _, name := range wayAccounts {
 		a, had := now[name], j.accounts[name]
-		if broken := cmp.Or(j.checkToken(a), j.checkAccess(name, had, a), j.checkLoss(name, had, now)); broken != "" {
+		if broken := cmp.Or(j.checkToken(had, a), j.checkAccess(name, had, a), j.checkLoss(name, had, now), j.checkSettings(name, had, a), j.checkUntouched(name, had, a)); broken != "" {
 			return name + " " + broken
 		}
 		if other := holders[a.grant.Name]; other != "" && a.works() && j.p.mode != stricttest.OneToken {
@@ -224,6 +271,9 @@ func (j *wayJudge) compare(now map[string]seenAccount) string {
 		if loser := j.robbedBy(name, a); loser != "" {
 			return fmt.Sprintf("%s has taken the person of %s although transfers are forbidden", name, loser)
 		}
+	}
+	if broken := cmp.Or(j.checkAnswers(now), j.checkReinstall(now), j.checkHeldPlace(now)); broken != "" {
+		return broken
 	}
 	mayRetry := len(j.p.market.Violations(false)) > 0 && j.hasProbed()
 	return strings.Join(j.p.market.Violations(mayRetry), "; ")
@@ -262,12 +312,14 @@ func (j *wayJudge) robbedBy(name string, a seenAccount) string {
 }
 
 // checkToken finds an active account whose token grantd could know to be invalid.
-func (j *wayJudge) checkToken(a seenAccount) string {
+func (j *wayJudge) checkToken(had, a seenAccount) string {
 	g := a.grant
 	switch {
 	case g.Invalidated == "", !a.isNamed():
 	case g.Invalidated == stricttest.ByConsent && j.p.steps[stepOf(g.ReplacedBy)].kind == "import": // That consent was not grantd's.
 	case g.Invalidated == stricttest.ByConsent && j.wasNeverIdentified(stepOf(g.ReplacedBy)):
+	case g.Invalidated == stricttest.ByConsent && j.hidesLoss(stepOf(g.ReplacedBy), a):
+	case g.Invalidated == stricttest.ByUninstall && j.hidesUninstall(had, a):
 	case g.Invalidated != stricttest.ByRevocation && j.isPaused: // The provider cannot be asked.
 	case g.Invalidated == stricttest.ByUninstall && j.isUninstallUnclear():
 	case g.Invalidated == stricttest.ByRevocation && j.hasRemovedUnknown:
@@ -278,10 +330,22 @@ func (j *wayJudge) checkToken(a seenAccount) string {
 	return ""
 }
 
+// hidesLoss reports whether the answer of a step was lost, and nothing else shows that it concerns an account.
+func (j *wayJudge) hidesLoss(step int, a seenAccount) bool {
+	s := j.p.steps[step]
+	return s.losesAnswer && (j.isUnclear[step] || j.p.mode != stricttest.Shops && s.account != nameOf(a.Account))
+}
+
+// hidesUninstall reports whether an uninstall had no notice. A grant that has waited for long is checked all the same.
+func (j *wayJudge) hidesUninstall(had, a seenAccount) bool {
+	isStale := !j.wasHeld[a.grant.Name] && had.grant.Name != a.grant.Name && j.beganAt[j.steps[0]].Sub(j.beganAt[stepOf(a.grant.Code)]) > 10*time.Minute
+	return !isStale && slices.ContainsFunc(j.p.steps, func(s wayStep) bool { return s.isSilent && s.person == a.grant.Owner })
+}
+
 // wasNeverIdentified reports whether the provider has invalidated the grant of a step while it was on its way.
 func (j *wayJudge) wasNeverIdentified(step int) bool {
 	for ; step < len(j.p.steps)-1 && j.p.steps[step].overlaps; step++ {
-		if next := j.p.steps[step+1].kind; next == "import" || next == "uninstall" {
+		if next := j.p.steps[step+1]; next.kind == "import" || next.kind == "uninstall" || next.losesAnswer {
 			return true
 		}
 	}
@@ -300,18 +364,26 @@ func (j *wayJudge) isUninstallUnclear() bool {
 
 // checkAccess finds an account that has got access which the application has not asked for.
 func (j *wayJudge) checkAccess(name string, had, a seenAccount) string {
-	wasGone := had.State == "" || had.State == wire.StateDisconnected
+	isEndedOnTheWay := len(j.steps) == 2 && j.wasRemoved(name) && j.p.steps[j.steps[1]].kind != "disconnect"
 	hasOtherOwner := had.grant.Name != "" && a.grant.Name != "" && had.grant.Owner != a.grant.Owner
 	hasMoreScopes := strings.Contains(a.grant.Scope, "write") && !strings.Contains(had.grant.Scope, "write")
 	switch {
-	case wasGone && a.isActive() && !j.aimedAt[name]:
+	case had.isGone() && a.isActive() && !j.mayConnect[name]:
 		return "has come back although nobody connected it (I12)"
-	case hasOtherOwner && had.knowsPerson() && !j.takesOthers[name] && !j.wasRemoved(name) && !j.isReturnOfHolder(name, a):
+	case isEndedOnTheWay && a.isActive():
+		return "is active after a deletion or a mass revocation that began during its consent (I12)"
+	case hasOtherOwner && had.knowsPerson() && !j.takesOthers[name] && !j.wasRemoved(name) && !j.isReturnOfHolder(name, a) && !j.mayBeUnverified(name, had):
 		return fmt.Sprintf("was %s's, and has %s's tokens", had.grant.Owner, a.grant.Owner)
 	case hasMoreScopes && j.invalidatesEarlierTokens() && !j.askedForMore[a.Tenant] && !j.aimedAt[name]:
 		return "has got a scope that only another tenant has asked for"
 	}
 	return ""
+}
+
+// mayBeUnverified reports whether the application was told of an unverified person, and the request may have lacked a
+// scope that the identity request needs.
+func (j *wayJudge) mayBeUnverified(name string, had seenAccount) bool {
+	return len(had.RequestedScopes) > 1 && len(j.steps) > 1 && j.lastReason(name) == "identity_unknown"
 }
 
 // isReturnOfHolder reports whether an account is back with the person who had it before an unverified consent.
@@ -323,14 +395,14 @@ func (j *wayJudge) isReturnOfHolder(name string, a seenAccount) bool {
 func (j *wayJudge) wasRemoved(name string) bool {
 	return slices.ContainsFunc(j.steps, func(i int) bool {
 		s := j.p.steps[i]
-		return s.kind == "disconnect" && s.account == name || s.kind == "delete" && strings.HasPrefix(name, s.tenant()+"/")
+		return s.kind == "revoke-all" || s.kind == "disconnect" && s.account == name || s.kind == "delete" && strings.HasPrefix(name, s.tenant()+"/")
 	})
 }
 
 // checkLoss finds a working account that has paid for another step.
 func (j *wayJudge) checkLoss(name string, had seenAccount, now map[string]seenAccount) string {
 	a, earlier := now[name], j.present(had.grant)
-	isHandedOver := (j.takesOthers[name] || !had.knowsPerson()) && !a.works() && j.hasStep("uninstall") // to a grant that is gone
+	isHandedOver := (j.takesOthers[name] || !had.knowsPerson()) && !a.works() && j.hasStep("uninstall") && j.isUnclear[j.steps[0]] // to a grant that is gone
 	if !had.works() || j.wasRemoved(name) || isHandedOver {
 		return ""
 	}
@@ -350,10 +422,12 @@ func (j *wayJudge) checkLoss(name string, had seenAccount, now map[string]seenAc
 	s := j.p.steps[step]
 	isWider := s.addsScope || j.askedForMore[s.tenant()]
 	switch {
-	case s.kind == "import", !j.isClear(step, had):
+	case s.kind == "import", s.losesAnswer, !j.isClear(step, had):
 	case s.kind == "install" && j.p.mode == stricttest.Shops:
 		return "has lost its token because the merchant opened the app"
 	case a.works():
+	case s.kind == "claim" && s.confirms && step == j.steps[0] && !isWider:
+		return "has lost its grant before the claim was confirmed"
 	case s.kind == "install", s.account == name:
 		return "has not got the tokens that replaced its own"
 	case j.p.forbidTransfers && !j.hasStep("import") && (!isWider || j.p.mode == stricttest.Shops && s.kind != "device"):
@@ -378,6 +452,7 @@ func (j *wayJudge) lastReason(name string) (reason string) {
 // finish lets all open links expire. No valid grant may then be left over while the account that it has broken waits.
 func (j *wayJudge) finish() string {
 	j.resume()
+	j.p.deleteInstalls()
 	time.Sleep(12 * time.Minute)
 	j.steps = []int{len(j.p.steps) - 1}
 	now := j.look()
@@ -386,9 +461,13 @@ func (j *wayJudge) finish() string {
 	}
 	for _, g := range j.p.market.Grants() {
 		s := j.p.steps[stepOf(g.Code)]
+		isUnused := g.Invalidated == "" && !j.wasHeld[g.Name] && s.kind != "import" && !s.losesAnswer && !j.isUnclear[stepOf(g.Code)]
+		if isUnused && j.p.mode == stricttest.Independent && !j.hasOtherGrant(g) {
+			return fmt.Sprintf("in the end: the grant of step %d is neither used nor revoked", stepOf(g.Code))
+		}
 		for name, code := range j.lostTo {
 			isLeftOver := g.Code == code && g.Invalidated != stricttest.ByUninstall && g.Invalidated != stricttest.ByConsent && !j.wasHeld[g.Name]
-			mayRepair := s.kind != "import" && !strings.Contains(g.Scope, "write") && !j.isUnclear[stepOf(code)] && !j.hasStep("delete")
+			mayRepair := s.kind != "import" && !s.losesAnswer && !strings.Contains(g.Scope, "write") && (!j.isUnclear[stepOf(code)] || j.isOnlyUnnamed[stepOf(code)]) && !j.hasStep("revoke-all")
 			if isLeftOver && mayRepair && now[name].State == wire.StateNeedsReauth {
 				return fmt.Sprintf("in the end: %s needs a reconnect because of step %d, whose grant no account has got", name, stepOf(code))
 			}
@@ -397,6 +476,11 @@ func (j *wayJudge) finish() string {
 	return j.broken
 }
 
+// hasOtherGrant reports whether the owner of a grant has another one, which may keep it from being revoked (I9).
+func (j *wayJudge) hasOtherGrant(g stricttest.Grant) bool {
+	return slices.ContainsFunc(j.p.market.Grants(), func(other stricttest.Grant) bool { return other.Owner == g.Owner && other.Name != g.Name })
+}
+
 func (j *wayJudge) hasStep(kind string) bool {
-	return slices.ContainsFunc(j.p.steps, func(s wayStep) bool { return s.kind == kind })
+	return slices.ContainsFunc(j.p.steps, isKind(kind))
 }

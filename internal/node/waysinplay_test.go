@@ -33,7 +33,8 @@ func waySettings(mode stricttest.Mode) string {
 		return `{"connect_by":"values","inputs":[{"name":"api_key","title":"API key"}],"api_base_url":"https://market.test",
 			"facts_request":{"url":"https://market.test/me","fields":{}},"subject_field":"id"}`
 	}
-	const common = `"token_auth_method":"client_secret_basic","refresh_rotation":"rotating","webhook_secret":"client_secret",
+	common := `"marketplace_claim_seconds":` + fmt.Sprint(wayClaimTime.Seconds()) + `,
+		"token_auth_method":"client_secret_basic","refresh_rotation":"rotating","webhook_secret":"client_secret",
 		"webhook_signatures":[{"header":"Signature","algorithm":"hmac_sha256","text":"{body}","encoding":"base64"}],`
 	if mode == stricttest.Shops {
 		return `{` + common + `"authorization_url":"https://{shop}.market.test/authorize","token_url":"https://{shop}.market.test/token",
@@ -70,20 +71,24 @@ type player struct {
 	mu            sync.Mutex
 	confirmations []confirmation
 	installs      []waitingInstall
+	wasSent       map[wire.Secret]bool // by the code of a confirmation
 }
 
 // confirmation is a code that a browser has brought to the application.
 type confirmation struct {
-	code    wire.Secret
-	step    wayStep
-	install string
+	wayRequest
+	code wire.Secret
 }
 
-type waitingInstall struct{ id, person string }
+// waitingInstall is an install that the browser of a step has brought to the application.
+type waitingInstall struct {
+	id   string
+	step int
+}
 
 // newPlayer starts the nodes, with an integration for the script's mode. The provider behaves as marketMode says.
 func newPlayer(t *testing.T, s script, nodes int, marketMode stricttest.Mode) *player {
-	p := &player{script: s, nodes: []string{"n1", "n2", "n3"}[:nodes], jars: map[string]http.CookieJar{}}
+	p := &player{script: s, nodes: []string{"n1", "n2", "n3"}[:nodes], jars: map[string]http.CookieJar{}, wasSent: map[wire.Secret]bool{}}
 	toMarket := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { p.market.ServeHTTP(w, r) })
 	p.application = application{t, nodetest.New(t, nodetest.Options{
 		Expect: nodes, Shards: 2, RareHeartbeats: true, Providers: handlerTransport{toMarket},
@@ -158,7 +163,7 @@ func (p *player) setUp() {
 	p.must(json.Unmarshal([]byte(waySettings(p.mode)), &spec.Settings))
 	_, err := p.backend(0).PutIntegration(p.t.Context(), "market", spec)
 	p.must(err)
-	for _, person := range wayPeople {
+	for _, person := range append([]string{"stranger"}, wayPeople...) {
 		p.jars[person], err = cookiejar.New(nil)
 		p.must(err)
 	}
@@ -184,12 +189,11 @@ func (p *player) backend(step int) *client.Client {
 	return api
 }
 
-// do ignores most answers, because the judge looks at the accounts.
 func (p *player) do(i int, s wayStep) {
 	ctx, api := p.t.Context(), p.backend(i)
 	switch s.kind {
 	case "link":
-		p.link(i, s, wire.NewLink{Variables: p.variables(s)})
+		p.link(wayRequest{wayStep: s, madeIn: i, consentIn: i}, p.variables(s))
 	case "claim":
 		p.claim(i, s)
 	case "confirm", "wrong-user":
@@ -217,6 +221,8 @@ func (p *player) do(i int, s wayStep) {
 		_, _ = api.Disconnect(ctx, s.account)
 	case "delete":
 		p.deleteTenant(i, s)
+	case "revoke-all":
+		p.revokeAll(i)
 	case "restart":
 		p.c.Kill(p.at(i))
 		time.Sleep(5 * time.Second)
@@ -244,15 +250,23 @@ func (s wayStep) scopes() []string {
 // code returns the code of a consent in a step.
 func (p *player) code(i int, owner, scope string) string {
 	code := fmt.Sprintf("%s.%s.%d", owner, scope, i)
+	p.judge.consented(i, owner)
+	if p.steps[i].losesAnswer {
+		p.market.LoseAnswer(code)
+	}
 	if p.steps[i].overlaps {
-		p.market.DelayAnswer(code, 3*time.Second)
+		p.market.Delay(code, cmp.Or(p.steps[i].late, stricttest.TokenAnswer), 3*time.Second)
 	}
 	return code
 }
 
-func (p *player) link(i int, s wayStep, n wire.NewLink) {
-	n.Integration, n.Tenant, n.Account = "market", s.tenant(), s.id()
-	n.OnDuplicate, n.AllowOtherIdentity = s.onDuplicate, s.allowsOthers
+// link makes a link, and has its person follow it. It returns false unless the link then waits for a confirmation.
+func (p *player) link(r wayRequest, variables map[string]string) (waits bool) {
+	i, s := r.madeIn, r.wayStep
+	n := wire.NewLink{
+		Integration: "market", Tenant: s.tenant(), Account: s.id(), DisplayName: s.account, Variables: variables, Install: r.install,
+		OnDuplicate: s.onDuplicate, AllowOtherIdentity: s.allowsOthers, ReturnURL: "https://app.test/done",
+	}
 	if s.addsScope {
 		n.Scopes = s.scopes()
 	}
@@ -261,7 +275,11 @@ func (p *player) link(i int, s wayStep, n wire.NewLink) {
 	}
 	made, err := p.backend(i).CreateLink(p.t.Context(), n)
 	if err != nil {
-		return
+		p.judge.answered(wayAnswer{wayRequest: r})
+		return false
+	}
+	if r.install != "" {
+		p.judge.claiming(r)
 	}
 	form := url.Values{}
 	if p.mode == keyForms {
@@ -269,11 +287,18 @@ func (p *player) link(i int, s wayStep, n wire.NewLink) {
 		p.must(err)
 		form.Set("api_key", key.AccessToken.Reveal())
 	}
-	if arrived := p.browse(i, s.person, http.MethodPost, made.URL.Reveal(), form); arrived.Has("code") {
+	arrived := p.browse(i, s.person, http.MethodPost, made.URL.Reveal(), form)
+	answer := wayAnswer{wayRequest: r, waits: arrived.Has("code")}
+	if arrived.Get("status") == wire.LinkSuccess {
+		answer.connected = arrived.Get("account")
+	}
+	p.judge.answered(answer)
+	if answer.waits {
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		p.confirmations = append(p.confirmations, confirmation{wire.Secret(arrived.Get("code")), s, n.Install})
+		p.confirmations = append(p.confirmations, confirmation{r, wire.Secret(arrived.Get("code"))})
 	}
+	return answer.waits
 }
 
 // pick returns an element of a list, counted from its end.
@@ -291,9 +316,14 @@ func (p *player) claim(i int, s wayStep) {
 	if !ok {
 		return
 	}
-	s.person = install.person
-	p.link(i, s, wire.NewLink{Install: install.id})
-	if last, ok := pick(&p.mu, &p.confirmations, 0); ok && last.step == s && !s.confirms {
+	if s.person = p.steps[install.step].person; s.isStranger {
+		s.person = "stranger"
+	}
+	waits := p.link(wayRequest{s, i, install.step, install.id}, nil)
+	if waits && s.isStranger {
+		p.judge.report("another browser than the installer's can claim an install")
+	}
+	if waits && !s.confirms {
 		p.confirm(i, wayStep{kind: "confirm"})
 	}
 }
@@ -303,19 +333,35 @@ func (p *player) confirm(i int, s wayStep) {
 	if !ok {
 		return
 	}
-	tenant := c.step.tenant()
+	tenant := c.tenant()
 	if s.kind == "wrong-user" {
 		tenant = "initech"
 	}
-	p.judge.aimAt(c.step)
+	p.judge.aimAt(c.wayStep, s.kind == "confirm")
 	_, notClaimable := p.backend(i).Install(p.t.Context(), cmp.Or(c.install, "in_none"))
-	_, err := p.backend(i).ConfirmLink(p.t.Context(), wire.LinkConfirmation{Code: c.code, Tenant: tenant})
+	confirmed, err := p.backend(i).ConfirmLink(p.t.Context(), wire.LinkConfirmation{Code: c.code, Tenant: tenant})
+	p.mu.Lock()
+	isFirst := !p.wasSent[c.code]
+	p.wasSent[c.code] = true
+	p.mu.Unlock()
+	if client.CodeOf(err) == wire.CodeAccountExists {
+		p.judge.report("a confirmation has answered that the account exists")
+	}
+	if isFirst && s.kind == "confirm" {
+		p.judge.answered(wayAnswer{wayRequest: c.wayRequest, connected: nameOf(confirmed.Account)})
+	}
+	if isFirst && err == nil && c.install != "" {
+		p.judge.claimed(c.wayRequest)
+	}
 	if code := client.CodeOf(err); notClaimable == nil && (code == wire.CodeOtherIdentity || code == wire.CodeWrongUser) {
 		if _, err := p.backend(i).Install(p.t.Context(), c.install); err != nil {
 			p.judge.report("a claim that was refused with %s has used its install up", code)
 		}
 	}
 }
+
+// nameOf returns the name of an account, or "" for the zero Account.
+func nameOf(a wire.Account) string { return strings.Trim(a.Tenant+"/"+a.ID, "/") }
 
 func (p *player) install(i int, s wayStep) {
 	query := url.Values{}
@@ -326,7 +372,9 @@ func (p *player) install(i int, s wayStep) {
 		p.judge.installed(i, arrived.Get("install"))
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		p.installs = append(p.installs, waitingInstall{arrived.Get("install"), s.person})
+		p.installs = append(p.installs, waitingInstall{arrived.Get("install"), i})
+	} else {
+		p.judge.notInstalled(i)
 	}
 }
 
@@ -386,7 +434,8 @@ func (p *player) exchange(i int, s wayStep) {
 	if p.mode == stricttest.Shops {
 		e.Code, e.Token = "", p.sessionToken(s.person, code)
 	}
-	_, _ = p.backend(i).Exchange(p.t.Context(), s.account, e)
+	done, _ := p.backend(i).Exchange(p.t.Context(), s.account, e)
+	p.judge.answered(wayAnswer{wayRequest: wayRequest{wayStep: s, madeIn: i, consentIn: i}, connected: nameOf(done.Account)})
 }
 
 func (p *player) sessionToken(shop, code string) wire.Secret {
@@ -422,13 +471,15 @@ func (p *player) device(i int, s wayStep) {
 	}
 	n.Scopes, n.ReplaceScopes = []string{"read", stricttest.DeviceScope + p.code(i, owner, "read")}, true
 	d, err := p.backend(i).CreateDevice(p.t.Context(), n)
-	for range 60 {
-		if err != nil || d.Status != wire.DevicePending {
-			return
-		}
+	for tries := 0; tries < 60 && err == nil && d.Status == wire.DevicePending; tries++ {
 		time.Sleep(time.Second)
 		d, err = p.backend(i).Device(p.t.Context(), d.ID)
 	}
+	answer := wayAnswer{wayRequest: wayRequest{wayStep: s, madeIn: i, consentIn: i}}
+	if d.Status == wire.DeviceSuccess {
+		answer.connected = d.Account
+	}
+	p.judge.answered(answer)
 }
 
 // bring imports a grant that the application has obtained by itself.
@@ -449,11 +500,29 @@ func (p *player) bring(i int, s wayStep) {
 
 func (p *player) uninstall(i int, s wayStep) {
 	p.market.Uninstall(s.person)
+	if s.isSilent {
+		return
+	}
 	body := fmt.Sprintf(`{"type":"uninstalled","owner":%q}`, s.person)
 	_, err := p.backend(i).VerifyProviderWebhook(p.t.Context(), "market", client.ProviderRequest{
 		Body: []byte(body), Header: http.Header{"Signature": {base64.StdEncoding.EncodeToString(signedWithSecret(body))}},
 	})
 	p.must(err)
+}
+
+func (p *player) revokeAll(i int) {
+	job, err := p.backend(i).StartRevocation(p.t.Context(), wire.NewRevocation{Integration: "market", Again: new(true)})
+	for tries := 0; tries < 300 && err == nil && job.Stage != wire.StageDone; tries++ {
+		time.Sleep(time.Second)
+		job, err = p.backend(i).Revocation(p.t.Context(), job.ID)
+	}
+}
+
+// deleteInstalls expires the installs that nobody has claimed.
+func (p *player) deleteInstalls() {
+	for _, install := range p.installs {
+		_ = p.backend(0).DeleteInstall(p.t.Context(), install.id) // It may have ended already.
+	}
 }
 
 func (p *player) deleteTenant(i int, s wayStep) {

@@ -67,7 +67,8 @@ type Market struct {
 	mu            sync.Mutex
 	grants        []*Grant
 	sent          map[string]int
-	delays        map[string]time.Duration
+	delays        map[delayed]time.Duration
+	isLost        map[string]bool
 	identityFails time.Time
 }
 
@@ -76,7 +77,7 @@ const MarketClient = "demo-basic"
 
 // NewMarket returns a market on a provider that has the demonstration clients.
 func NewMarket(provider *strict.Provider, mode Mode) *Market {
-	return &Market{provider: provider, mode: mode, sent: map[string]int{}, delays: map[string]time.Duration{}}
+	return &Market{provider: provider, mode: mode, sent: map[string]int{}, delays: map[delayed]time.Duration{}, isLost: map[string]bool{}}
 }
 
 // Issue returns the tokens of a consent.
@@ -124,11 +125,41 @@ func (m *Market) Uninstall(owner string) {
 	}
 }
 
-// DelayAnswer makes the answer to a code arrive some time after its tokens are issued.
-func (m *Market) DelayAnswer(code string, by time.Duration) {
+// Message is a message of a consent that can be late.
+type Message string
+
+// The messages, in their order.
+const (
+	TokenRequest   Message = "request"  // The tokens are issued late.
+	TokenAnswer    Message = "answer"   // They are issued at once, and arrive late.
+	IdentityAnswer Message = "identity" // Their owner is looked up at once, and the result arrives late.
+)
+
+type delayed struct {
+	code    string
+	message Message
+}
+
+// Delay makes one message of the consent with a code arrive late.
+func (m *Market) Delay(code string, message Message, by time.Duration) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.delays[code] = by
+	m.delays[delayed{code, message}] = by
+}
+
+func (m *Market) await(code string, message Message) {
+	m.mu.Lock()
+	delay := m.delays[delayed{code, message}]
+	delete(m.delays, delayed{code, message})
+	m.mu.Unlock()
+	time.Sleep(delay)
+}
+
+// LoseAnswer makes a gateway's error take the place of the answer to a code, after its tokens are issued.
+func (m *Market) LoseAnswer(code string) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.isLost[code] = true
 }
 
 // FailIdentity makes the requests for the owner of a token fail for a time.
@@ -227,15 +258,20 @@ func codeInSessionToken(token string) string {
 }
 
 func (m *Market) consent(w http.ResponseWriter, code string) {
+	m.await(code, TokenRequest)
 	tokens, err := m.Issue(code)
 	if err != nil || code == "" {
 		http.Error(w, `{"error":"invalid_grant"}`, http.StatusBadRequest)
 		return
 	}
 	m.mu.Lock()
-	delay := m.delays[code]
+	isLost := m.isLost[code]
 	m.mu.Unlock()
-	time.Sleep(delay)
+	m.await(code, TokenAnswer)
+	if isLost {
+		http.Error(w, "no answer in time", http.StatusGatewayTimeout)
+		return
+	}
 	answer := map[string]any{"access_token": tokens.AccessToken.Reveal(), "token_type": "Bearer", "scope": strings.Join(tokens.Scopes, " ")}
 	if m.mode != OneToken {
 		answer["refresh_token"] = tokens.RefreshToken.Reveal()
@@ -268,7 +304,9 @@ func (m *Market) identify(w http.ResponseWriter, token string) {
 	case !m.provider.TokenLive(model.NewSecret(token)):
 		http.Error(w, `{"error":"invalid_token"}`, http.StatusUnauthorized)
 	default:
-		owner := m.GrantOf(token).Owner
+		g := m.GrantOf(token)
+		m.await(g.Code, IdentityAnswer)
+		owner := g.Owner
 		writeJSON(w, map[string]any{"id": owner, "host": owner + ".market.test", "email": owner + "@example.com"})
 	}
 }
