@@ -184,3 +184,48 @@ func TestAClaimCanChooseAnOrganisation(t *testing.T) {
 		t.Errorf("%+v, %v", p, err)
 	}
 }
+
+func TestWhichLinkCanTakeAnInstall(t *testing.T) {
+	w := newWorld(t, shortLived)
+	n := w.node(neverKilled, 0)
+	id, store := queryOf(n.arrive(t.Context(), "acme/1").Location).Get("install"), n.receiver.store
+	_, err := store.change(t.Context(), id, func(r *record) (bool, error) {
+		r.Tokens = nil // A node of release 1.2.0 erases outdated tokens.
+		return true, nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		link       string
+		withTokens bool
+		want       error
+	}{{"first", true, connect.ErrNoInstall}, {"second", false, nil}, {"second", false, nil}, {"third", false, connect.ErrInstallClaimed}} {
+		if err := store.Take(t.Context(), id, c.link, c.withTokens); !errors.Is(err, c.want) {
+			t.Errorf("the %s link gets %v, want %v", c.link, err, c.want)
+		}
+	}
+}
+
+func TestTheSweepErasesWhatNoLinkCanClaim(t *testing.T) {
+	for name, change := range map[string]func(*record){
+		"a grant that was never identified": func(r *record) { r.Step, r.ExpiresAt = stepIdentifying, time.Now() },
+		"an exchange whose answer was lost": func(r *record) { r.Step, r.Tokens = stepFailed, nil },
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				n := newWorld(t, shortLived).node(neverKilled, 0)
+				id, store := queryOf(n.arrive(t.Context(), "acme/1").Location).Get("install"), n.receiver.store
+				_, err := store.change(t.Context(), id, func(r *record) (bool, error) {
+					change(r)
+					return true, nil
+				})
+				n.sweepFor(t.Context(), 3*time.Minute)
+				r, _, failed := store.records.Load(id)
+				if err = errors.Join(err, failed); err != nil || len(r.Details)+len(r.Tokens) > 0 {
+					t.Errorf("%+v, %v", r, err)
+				}
+			})
+		})
+	}
+}

@@ -1,0 +1,217 @@
+package intake
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/grantd/grantd/internal/connect/records"
+	"github.com/grantd/grantd/internal/integration"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/jobs"
+)
+
+// These tests have the rules for races, wrong clocks and mixed clusters, which the scripts of TestEveryWayIn cannot reach.
+
+var (
+	ownRef   = model.Ref{Tenant: "acme", ID: "a"}
+	otherRef = model.Ref{Tenant: "globex", ID: "a"}
+)
+
+// accounts can be embedded, although it has a method named Accounts.
+type accounts = Accounts
+
+// cluster has no accounts and no integrations, and records the requests that change something.
+type cluster struct {
+	accounts
+	Integrations
+	calls       []string
+	revocations jobs.Revocations
+	waiting     []Waiting
+}
+
+func (*cluster) Integration(string) (*integration.Integration, bool) { return nil, false }
+
+func (*cluster) Account(context.Context, model.Ref) (model.AccountView, error) {
+	return model.AccountView{}, model.ErrNotFound
+}
+
+func (c *cluster) Import(_ context.Context, in model.Import) (model.AccountView, bool, error) {
+	c.calls = append(c.calls, "import "+in.Ref.String())
+	return model.AccountView{}, true, nil
+}
+
+func (c *cluster) Discard(_ context.Context, in model.Import) error {
+	c.calls = append(c.calls, "discard "+in.Ref.String())
+	return nil
+}
+
+func (c *cluster) CheckGrant(_ context.Context, ref model.Ref) (result model.NoticeResult, err error) {
+	c.calls = append(c.calls, "check "+ref.String())
+	return result, nil
+}
+
+func (c *cluster) NoteReplaced(_ context.Context, ref model.Ref, _ uint64) error {
+	c.calls = append(c.calls, "replaced "+ref.String())
+	return nil
+}
+
+func (c *cluster) WaitingGrants(func([]byte) bool) ([]Waiting, error) { return c.waiting, nil }
+
+// noUninstalls is a store without records.
+type noUninstalls struct {
+	records.KV
+	Profiles
+}
+
+func (noUninstalls) Get(string) ([]byte, uint64, error) { return nil, 0, model.ErrNotFound }
+
+func (noUninstalls) Fingerprint(context.Context, model.Profile, ...string) ([]byte, error) {
+	return nil, nil
+}
+
+// newAdmission returns the admission of a grant that has just arrived for ownRef.
+func newAdmission() (*admission, *cluster) {
+	c := &cluster{}
+	s := New(Config{
+		KV: noUninstalls{}, Profiles: noUninstalls{}, Accounts: c, Integrations: c, Logger: slog.New(slog.DiscardHandler),
+		Revocations: func() (jobs.Revocations, error) { return c.revocations, nil },
+	})
+	s.Include(c)
+	answer := model.Grant{AccessToken: model.NewSecret("access"), Subject: model.Subject{Issuer: "https://as.example", User: "ada"}}
+	g := NewGrant(answer, model.Import{Ref: ownRef, Integration: "crm"}, time.Now())
+	return &admission{Service: s, grant: g, integration: s.integration("crm")}, c
+}
+
+func activeAccount(ref model.Ref) *model.AccountView {
+	return &model.AccountView{Account: model.Account{Ref: ref, Integration: "crm", Kind: model.KindOAuth2, State: model.StateActive}}
+}
+
+func TestARequestThatHasEndedGetsNothing(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		waits    bool
+		openFor  int // checks
+		wantCall string
+	}{
+		"it stays open":                  {openFor: 100, wantCall: "import acme/a"},
+		"it has ended, and would wait":   {waits: true, wantCall: "discard acme/a"},
+		"it ends just before the import": {openFor: 1, wantCall: "discard acme/a"},
+	} {
+		a, cluster := newAdmission()
+		checks := 0
+		_, err := a.Admit(t.Context(), a.grant, Request{Waits: c.waits, CheckOpen: func() error {
+			if checks++; checks > c.openFor {
+				return &Ended{Err: errNotConfirmed}
+			}
+			return nil
+		}})
+		if !slices.Equal(cluster.calls, []string{c.wantCall}) || errors.Is(err, errNotConfirmed) != (checks > c.openFor) {
+			t.Errorf("%s: %q, %v", name, cluster.calls, err)
+		}
+	}
+}
+
+func TestARepairIsMadeForItsAccount(t *testing.T) {
+	t.Parallel()
+	a, _ := newAdmission()
+	in := a.importFor(activeAccount(otherRef))
+	if !in.UnlessDisconnected {
+		t.Error("the repair would undo a concurrent disconnect")
+	}
+	if !bytes.Equal(in.Subject, a.grant.Answer.Subject.Hash(otherRef.Tenant, "crm")) {
+		t.Error("the person is not hashed for the account's tenant")
+	}
+}
+
+func TestAMassRevocationPreventsOnlyTheRepairByAnEarlierConsent(t *testing.T) {
+	t.Parallel()
+	for after, mayBeRepaired := range map[time.Duration]bool{time.Second: false, -time.Second: true} {
+		a, c := newAdmission()
+		a.previous = activeAccount(otherRef)
+		c.revocations = jobs.Revocations{{otherRef.Tenant, ""}: a.grant.SentAt.Add(after)}
+		if err := a.describePrevious(); err != nil || a.situation.Previous.MayBeRepaired != mayBeRepaired {
+			t.Errorf("a revocation %v after the consent: %+v, %v", after, a.situation.Previous, err)
+		}
+	}
+}
+
+func TestAnOvertakenInstallNamesTheAccountWithTheNewerTokens(t *testing.T) {
+	t.Parallel()
+	for _, isOvertaken := range []bool{false, true} {
+		a, _ := newAdmission()
+		a.grant.Ref, a.previous = model.Ref{}, activeAccount(otherRef)
+		a.situation.Previous = &Previous{HasNewerTokens: isOvertaken}
+		if loan := a.loan(); (loan != nil && loan.Ref() == otherRef) != isOvertaken {
+			t.Errorf("overtaken %t: %+v", isOvertaken, loan)
+		}
+	}
+}
+
+func TestWhoIsNotified(t *testing.T) {
+	t.Parallel()
+	waitedBeside := func(a *admission, hasNewerTokens bool) {
+		a.grant.WaitsIn, a.previous = "link", activeAccount(otherRef)
+		a.situation.Previous = &Previous{HasNewerTokens: hasNewerTokens}
+	}
+	for name, c := range map[string]struct {
+		prepare  func(*admission)
+		decision Decision
+		want     []string
+	}{
+		"an account keeps tokens that only seem newer": {prepare: func(a *admission) { waitedBeside(a, true) }, want: []string{"check globex/a"}},
+		"a grant is stored beside tokens that seem newer": {
+			prepare: func(a *admission) {
+				waitedBeside(a, true)
+				a.holder = activeAccount(ownRef)
+			},
+			want: []string{"check acme/a"},
+		},
+		"a grant is stored beside older tokens": {prepare: func(a *admission) {
+			waitedBeside(a, false)
+			a.holder = activeAccount(ownRef)
+		}},
+		"a link waits, and cannot lend its tokens to its target": {
+			prepare: func(a *admission) {
+				a.matches = []Match{{AccountView: *activeAccount(ownRef), Likeness: Same}, {AccountView: *activeAccount(otherRef), Likeness: Same}}
+			},
+			decision: Decision{Waits: true}, want: []string{"replaced globex/a"},
+		},
+	} {
+		a, cluster := newAdmission()
+		c.prepare(a)
+		if a.notify(t.Context(), c.decision); !slices.Equal(cluster.calls, c.want) {
+			t.Errorf("%s: %q, want %q", name, cluster.calls, c.want)
+		}
+	}
+}
+
+func TestWhereARefusedGrantGoes(t *testing.T) {
+	t.Parallel()
+	waitsFor := func(target model.Ref) func(*admission, *cluster) {
+		return func(_ *admission, c *cluster) {
+			c.waiting = []Waiting{{ID: "link", Integration: "crm", Target: target}}
+		}
+	}
+	for name, c := range map[string]struct {
+		prepare func(*admission, *cluster)
+		want    []string
+	}{
+		"an unnamed grant waits for another account":  {waitsFor(otherRef), []string{"discard acme/a"}},
+		"an unnamed grant waits for the same account": {waitsFor(ownRef), nil},
+		"it is an install":                            {func(a *admission, _ *cluster) { a.grant.Ref = model.Ref{} }, nil},
+		"it has a duplicate": {
+			func(a *admission, _ *cluster) { a.duplicate = activeAccount(model.Ref{Tenant: "acme", ID: "b"}) }, []string{"discard acme/b"},
+		},
+	} {
+		a, cluster := newAdmission()
+		c.prepare(a, cluster)
+		if isDone, err := a.discard(t.Context(), errNotConfirmed); err != nil || isDone != (c.want != nil) || !slices.Equal(cluster.calls, c.want) {
+			t.Errorf("%s: %q, want %q: %t, %v", name, cluster.calls, c.want, isDone, err)
+		}
+	}
+}
