@@ -160,7 +160,7 @@ func (j *wayJudge) happenedSince(step int, kinds ...string) bool {
 
 func (j *wayJudge) hasUnclearSince(step int) bool {
 	for ; step <= j.steps[len(j.steps)-1]; step++ {
-		if j.isUnclear[step] {
+		if j.isUnclear[step] || j.p.steps[step].losesAnswer {
 			return true
 		}
 	}

@@ -62,6 +62,7 @@ var knownWaysIn = map[string]string{
 	"one of two waiting grants is dropped":                 "one-grant; link ada acme/a confirm_url; link ada acme/b confirm_url; wrong-user back=1; confirm",
 	"one of two waiting grants has no name":                "one-grant; link ada acme/a confirm_url; identity-fails; link ada acme/a confirm_url; wrong-user back=1; confirm",
 	"nobody gets two grants":                               "independent; link ada acme/a confirm_url; install bob",
+	"a lost answer has invalidated an install":             "latest-only; install ada; exchange ada acme/a loses-answer; claim acme/a",
 	"an install expires":                                   "independent; install ada; wait; wait; claim acme/a",
 }
 

@@ -97,13 +97,14 @@ func (s *Service) identify(ctx context.Context, g Grant) {
 }
 
 // NoteLostAnswer has the accounts checked whose tokens an exchange without an answer may have invalidated: those of
-// the shop that its variables name, and its target, which may be the zero Ref.
+// the shop that its variables name, and its target, which may be the zero Ref. Grants that wait are checked later.
 func (s *Service) NoteLostAnswer(ctx context.Context, in *integration.Integration, target model.Ref, variables map[string]string) error {
 	if !in.ConsentEndsEarlierTokens() {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), notifyTimeout)
 	defer cancel()
+	s.doubtWaitingGrants(ctx, in.ID)
 	if target != (model.Ref{}) {
 		s.check(ctx, target)
 	}

@@ -133,6 +133,10 @@ func (a *admission) userOf(ctx context.Context, ref model.Ref) (string, error) {
 // NoteUninstall records that the provider has reported an uninstall or a revocation for an integration. A grant that
 // waits now is checked once it is stored.
 func (s *Service) NoteUninstall(ctx context.Context, integration string) {
+	s.doubtWaitingGrants(ctx, integration)
+}
+
+func (s *Service) doubtWaitingGrants(ctx context.Context, integration string) {
 	ctx, cancel := context.WithTimeout(ctx, releaseTimeout)
 	defer cancel()
 	key, err := s.keyOf(ctx, model.Profile{}, "uninstall", integration)
@@ -144,10 +148,11 @@ func (s *Service) NoteUninstall(ctx context.Context, integration string) {
 		})
 	}
 	if err != nil {
-		s.cfg.Logger.Warn("an uninstall could not be noted for the grants that wait", "integration", integration, "err", err)
+		s.cfg.Logger.Warn("the grants that wait could not be marked for a check", "integration", integration, "err", err)
 	}
 }
 
+// hadUninstallSince also counts a consent whose answer was lost, which can have the same effect on a waiting grant.
 func (s *Service) hadUninstallSince(ctx context.Context, integration string, since time.Time) bool {
 	key, err := s.keyOf(ctx, model.Profile{}, "uninstall", integration)
 	if err != nil {
