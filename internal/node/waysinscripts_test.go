@@ -63,6 +63,7 @@ var knownWaysIn = map[string]string{
 	"one of two waiting grants has no name":                "one-grant; link ada acme/a confirm_url; identity-fails; link ada acme/a confirm_url; wrong-user back=1; confirm",
 	"nobody gets two grants":                               "independent; link ada acme/a confirm_url; install bob",
 	"a lost answer has invalidated an install":             "latest-only; install ada; exchange ada acme/a loses-answer; claim acme/a",
+	"a swapped consent seems outdated, and waits":          "latest-only; link ada acme/a confirm_url overlaps late-request; link ada acme/a",
 	"an install expires":                                   "independent; install ada; wait; wait; claim acme/a",
 }
 

@@ -63,7 +63,8 @@ func (a *admission) mayBeUninstalled(ctx context.Context) bool {
 // hasLostTokens reports whether an account has to learn of the consent now.
 func (a *admission) hasLostTokens(m *Match, d Decision) bool {
 	hasGotTokens := a.holder != nil && a.holder.Ref == m.Ref || a.grant.IsCopy && a.holder == nil && m.Ref == a.grant.Ref
-	getsTokensLater := d.Waits && m.Likeness == Same && a.roleOf(&m.AccountView) != Unrelated && a.holder == nil
+	keepsTokens := d.Waits && a.holder == nil && !a.situation.IsOutdated
+	getsTokensLater := keepsTokens && m.Likeness == Same && a.roleOf(&m.AccountView) != Unrelated
 	// The others were told when the grant arrived. The previous account may have been spared then.
 	wasTold := a.grant.hasWaited() && (a.situation.IsLent || a.situation.IsOutdated || d.Action == Leave)
 	return m.State == model.StateActive && !hasGotTokens && !getsTokensLater && !wasTold
