@@ -432,6 +432,7 @@ func (j *wayJudge) checkLoss(name string, had seenAccount, now map[string]seenAc
 		return "has not got the tokens that replaced its own"
 	case j.p.forbidTransfers && !j.hasStep("import") && (!isWider || j.p.mode == stricttest.Shops && s.kind != "device"):
 		return "has lost its grant although transfers are forbidden"
+	case a.isActive() && j.historyHas(name, "has no outcome"): // Its refresh token is in doubt, and must rest.
 	case j.lastReason(name) != "grant_replaced":
 		return fmt.Sprintf("has lost its grant, and its last event has the reason %q", j.lastReason(name))
 	}
