@@ -109,7 +109,7 @@ sim: ## simulate crashes at every write to the disk, and SEEDS random lives, fro
 
 .PHONY: chaos
 chaos: ## as root: break a cluster of real processes in every way, RUNS times; FAULT=killed
-	CHAOS_SEED=$(FIRST) CHAOS_RUNS=$(RUNS) $(GO) test -v -count 1 -timeout 12h -run 'TestEveryFault/^($(FAULT))$$' ./tests/chaos
+	CHAOS_SEED=$(FIRST) CHAOS_RUNS=$(RUNS) $(GO) test -v -count 1 -timeout 12h -run '(TestEveryFault|BesideASickNode)/^($(FAULT))$$' ./tests/chaos
 
 .PHONY: products
 products: ## as root: install real products, and take accounts through their life cycle; ONLY=gitea, RECORD=1

@@ -23,6 +23,8 @@ func (sh *shard) deliver(rec *model.Account, j *job, got received, ans *protocol
 	durable := func() {}
 	if ans.Conclusive() {
 		durable = sh.journal(ans)
+	} else {
+		sys.journal.forget(ans.Attempt)
 	}
 	lost := func(error) {
 		if ans.LeavesRefreshTokenValid() { // otherwise a node that finds the claim must learn that it was sent
@@ -117,12 +119,17 @@ func (sh *shard) journal(ans *protocol.Answer) (durable func()) {
 	var wait func() error
 	b, err := ans.Entry()
 	if err == nil {
-		wait, err = sh.sys.journal.Begin(ans.Attempt, b)
+		sh.sys.journal.hold(ans.Attempt, b)
+		if !sh.owned() { // The job's end would do that too, but it may have to wait for the disk.
+			sh.sys.offers.wake()
+		}
+		wait, err = sh.sys.journal.disk.Begin(ans.Attempt, b)
 	}
 	return func() {
 		if err == nil {
 			err = wait()
 		}
+		sh.sys.journal.stored(ans.Attempt)
 		if err != nil {
 			sh.sys.log.Error("answer of the provider could not be journalled", "account", ans.Ref.String(), "attempt", ans.Attempt, "err", err)
 		}

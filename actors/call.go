@@ -56,7 +56,7 @@ func (sh *shard) call(rec *model.Account, j *job, deadline time.Time) {
 	} else {
 		j.permit.Release()
 	}
-	ans := &protocol.Answer{Attempt: j.claim.Attempt, Ref: rec.Ref, Generation: rec.NextGeneration(), At: time.Now().UTC(), Failure: failure}
+	ans := &protocol.Answer{Attempt: j.claim.Attempt, Ref: rec.Ref, Generation: rec.NextGeneration(), At: sys.now().UTC(), Failure: failure}
 	if j.request.IsNarrow() {
 		ans.Narrow = &protocol.NarrowAnswer{Narrowing: j.request.Narrowing().Summary()}
 	}

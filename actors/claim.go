@@ -23,6 +23,7 @@ func (a *account) claim(j *job) {
 	sys.failpoint(PointClaimed)
 	rec, deadline := a.rec, instant.Min(a.request.Deadline, time.Now().Add(j.timeout))
 	j.state = jobCalling
+	sys.journal.expect(j.claim.Attempt)
 	sys.call(func() { a.shard.call(rec, j, deadline) }) // beside the actor, which may take an import meanwhile
 }
 

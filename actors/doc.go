@@ -55,6 +55,7 @@
 //   - fate.go: what the claim's node says about it.
 //   - reuse.go: whether the old refresh token may be presented once more.
 //   - offer.go, offersender.go: how an answer in a node's journal gets to the account's owner.
+//   - heldanswers.go: the journal's copy in memory, for a node whose disk hangs.
 //   - unusedclaim.go: claims for which nothing was sent.
 //
 // # Further subjects

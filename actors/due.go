@@ -53,7 +53,7 @@ func (s *System) schedulePause(integration string, now time.Time) (pause time.Du
 	if s.quiet() {
 		return schedule.QuietPause, true
 	}
-	if in := s.integration(integration); in == deleted || in.Pause.On() {
+	if in := s.integration(integration); in == deleted || in.Pause.On() || s.isTooLateToRefresh() {
 		return schedule.RecheckEvery, true
 	}
 	switch why := s.admission.SchedulePause(integration, model.WorkRefresh); {

@@ -13,7 +13,7 @@ import (
 // TokenFrom returns the token of a current record if it lives for minTTL more. ok is false if the shard's
 // leader has to answer, which includes all errors: this node may not know a new integration or key yet.
 func (s *System) TokenFrom(ctx context.Context, rec *model.Account, minTTL time.Duration) (t model.Token, ok bool) {
-	in, now := s.integration(rec.Integration), time.Now()
+	in, now := s.integration(rec.Integration), s.now()
 	serves := rec.State == model.StateActive && rec.CanServe(minTTL, now)
 	if !serves || in == deleted || in.ReplacesWithin(rec, minTTL, now) || rec.UseIsNews(now) {
 		return t, false

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/grantd/grantd/actors/admission"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -21,6 +22,9 @@ func (a *account) mayRefresh() error {
 	}
 	if err := a.checkPaused(); err != nil {
 		return err
+	}
+	if a.sys.isTooLateToRefresh() {
+		return admission.ErrStopping
 	}
 	if a.exclusive.suspendsRefreshes {
 		return errExchanging

@@ -39,7 +39,7 @@ func TestEachLookAtTheJournalGoesOnAfterTheOneBefore(t *testing.T) {
 	}
 	sh := &shard{}
 	sh.term.Store(1)
-	o := newOfferSender(&System{journal: journal, shards: []*shard{sh}, shardOf: func(model.Ref) int { return 0 }})
+	o := newOfferSender(&System{journal: newHeldAnswers(journal), shards: []*shard{sh}, shardOf: func(model.Ref) int { return 0 }})
 	seen := make(map[string]bool)
 	for range 2 {
 		byShard, more := o.collect()

@@ -22,12 +22,13 @@ import (
 	"github.com/grantd/grantd/actors/schedule"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/clock"
+	"github.com/grantd/grantd/internal/time/instant"
 	"github.com/grantd/grantd/internal/time/pace"
 	"github.com/grantd/grantd/internal/time/retry"
 )
 
 // Config is what a System needs. All fields are required except WantsRefreshEvents, TokenID, Describe,
-// Profiles, Organisations, HasOlderNode, CanRememberGrants, Peers, CopyLastRanAt, Quiet, Clock, Tracer and Failpoint.
+// Profiles, Organisations, HasOlderNode, CanRememberGrants, Peers, CopyLastRanAt, Quiet, Now, Clock, Tracer and Failpoint.
 type Config struct {
 	Node   string // this node's name
 	Boot   string // unique to this start of the process
@@ -69,6 +70,9 @@ type Config struct {
 	// Quiet reports whether the cluster must ask providers nothing; see model.ErrQuiet. It
 	// does not block. nil: it always may ask.
 	Quiet func() bool
+	// Now returns the time by which tokens expire. It differs from the machine's if that is known to be wrong.
+	// nil: time.Now.
+	Now func() time.Time
 	// Clock is asked before anything ends for good; nil: this machine's.
 	Clock  Clock
 	Policy Policy
@@ -130,11 +134,14 @@ type System struct {
 	streaks            streaks
 	grantChecks        streaks  // see checkgrant.go
 	inspections        sync.Map // from a model.Ref to the channel on which InspectRefresh waits for the answer
-	journal            Journal
-	policy             Policy
-	log                *slog.Logger
-	tracer             trace.Tracer
-	hook               func(Point)
+	journal            *heldAnswers
+	now                func() time.Time
+	// lastRefresh is set while the node stops: no refresh begins after that time.
+	lastRefresh atomic.Pointer[time.Time]
+	policy      Policy
+	log         *slog.Logger
+	tracer      trace.Tracer
+	hook        func(Point)
 
 	actors         *actor.ActorSystem
 	admission      *admission.Controller
@@ -196,11 +203,14 @@ func New(c Config) (*System, error) {
 	}
 	s := &System{
 		node: c.Node, boot: c.Boot, started: time.Now(), copyLastRanAt: c.CopyLastRanAt, quiet: c.Quiet, isClosing: c.IsClosing, shardOf: c.ShardOf, sealer: c.Sealer, provider: c.Provider,
-		integrations: c.Integrations, checkOpen: c.CheckOpen, wantsRefreshEvents: c.WantsRefreshEvents, tokenID: c.TokenID, journal: c.Journal, policy: c.Policy.WithDefaults(), log: c.Logger, tracer: c.Tracer, hook: c.Failpoint,
+		integrations: c.Integrations, checkOpen: c.CheckOpen, wantsRefreshEvents: c.WantsRefreshEvents, tokenID: c.TokenID, journal: newHeldAnswers(c.Journal), now: c.Now, policy: c.Policy.WithDefaults(), log: c.Logger, tracer: c.Tracer, hook: c.Failpoint,
 		describe: c.Describe, profiles: c.Profiles, organisations: c.Organisations, hasOlderNode: c.HasOlderNode, canRemember: c.CanRememberGrants,
 	}
 	if s.clock = c.Clock; s.clock == nil {
 		s.clock = clock.New()
+	}
+	if s.now == nil {
+		s.now = time.Now
 	}
 	if s.quiet == nil {
 		s.quiet = func() bool { return false }
@@ -316,6 +326,23 @@ func (s *System) Resume(integration string) {
 	for _, sh := range s.shards {
 		sh.sched.Resume()
 	}
+}
+
+// handOverTime is how long a node that stops usually needs to hand its shards over.
+const handOverTime = time.Second
+
+// WillStopAt says that the process ends at the given time. From then on, no refresh begins unless its answer can
+// arrive and be committed before that. If the time is too short for any, refreshes still begin while the shards are
+// handed over: they risk no more than those that are under way.
+func (s *System) WillStopAt(end time.Time) {
+	last := end.Add(-s.policy.CallTimeout - s.policy.CommitTimeout)
+	s.lastRefresh.Store(new(instant.Max(last, time.Now().Add(handOverTime))))
+}
+
+// isTooLateToRefresh reports whether the process may end before a refresh that begins now.
+func (s *System) isTooLateToRefresh() bool {
+	last := s.lastRefresh.Load()
+	return last != nil && time.Now().After(*last)
 }
 
 // Stop ends the system. No new refresh begins, and those under way may finish until ctx

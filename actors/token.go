@@ -23,16 +23,17 @@ func (s *System) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 		return model.Token{}, err
 	}
 	rec := sh.peek(ref, now)
+	now = s.now()
 	if rec != nil && rec.UseIsNews(now) {
 		defer sh.recordUse(ref) // A refresh may do that first. A refused caller counts too, so that a hold gets probes.
 	}
 	if rec != nil && s.integration(rec.Integration).ReplacesWithin(rec, minTTL, now) {
 		s.awaitReplacement(ctx, ref, rec.Credential.Generation)
-		now = time.Now()
 		if s.isClosing(ref.Tenant) {
 			return model.Token{}, model.ErrClosing
 		}
-		rec = sh.peek(ref, now)
+		rec = sh.peek(ref, time.Now())
+		now = s.now()
 	}
 	if rec != nil && rec.State == model.StateActive && rec.CanServe(minTTL, now) {
 		return s.openToken(ctx, rec)

@@ -53,7 +53,7 @@ func (a *account) wait(w waiter) {
 		return
 	}
 	w.staleGeneration = a.rec.Credential.Generation
-	w.lacksToken = (w.refused || !w.wantsAccount) && !a.rec.CanServe(0, time.Now())
+	w.lacksToken = (w.refused || !w.wantsAccount) && !a.rec.CanServe(0, a.sys.now())
 	if w.narrow != nil {
 		w.lacksToken = !w.narrow.ReplacesToken()
 	}
@@ -84,7 +84,7 @@ func (a *account) answerWaiters(err error) {
 		switch {
 		case w.wantsAccount && active && newer:
 			w.reply <- result{account: a.rec}
-		case !w.wantsAccount && err == nil && active && newer && a.rec.CanServe(0, time.Now()):
+		case !w.wantsAccount && err == nil && active && newer && a.rec.CanServe(0, a.sys.now()):
 			if opened == nil {
 				tok, err := a.sys.openToken(a.sys.ctx, a.rec)
 				opened = &result{token: tok, account: a.rec, err: err}
@@ -114,7 +114,7 @@ func (a *account) answer(w waiter) bool {
 		w.fail(err)
 		return true
 	}
-	if !a.rec.CanServe(w.minTTL, time.Now()) {
+	if !a.rec.CanServe(w.minTTL, a.sys.now()) {
 		return false
 	}
 	tok, err := a.sys.openToken(a.sys.ctx, a.rec)

@@ -165,6 +165,19 @@ func (c *Client) RemoveNode(ctx context.Context, id string) (wire.NodeRemoval, e
 	return call[wire.NodeRemoval](ctx, c, "DELETE", "/v1/cluster/nodes/"+url.PathEscape(id), nil, nil)
 }
 
+// DrainNode makes a node hand its shards over and stop being ready, until [Client.UndrainNode]. The node
+// keeps its replicas. DrainNode returns before the shards have moved; [Client.Cluster] shows the progress.
+func (c *Client) DrainNode(ctx context.Context, id string) error {
+	_, err := call[struct{}](ctx, c, "POST", "/v1/cluster/nodes/"+url.PathEscape(id)+"/drain", nil, nil)
+	return err
+}
+
+// UndrainNode puts a drained node back into service.
+func (c *Client) UndrainNode(ctx context.Context, id string) error {
+	_, err := call[struct{}](ctx, c, "DELETE", "/v1/cluster/nodes/"+url.PathEscape(id)+"/drain", nil, nil)
+	return err
+}
+
 // TakeOver lets a restored cluster ask providers. The old one must be gone for good.
 func (c *Client) TakeOver(ctx context.Context) (wire.Takeover, error) {
 	return call[wire.Takeover](ctx, c, "POST", "/v1/takeover", nil, nil)

@@ -124,6 +124,8 @@ func TestCallsAreTheDocumentedRequests(t *testing.T) {
 			_, err := c.Rewrap(ctx, wire.Rewrap{To: "file://kek.json"})
 			return err
 		}},
+		{"POST /v1/cluster/nodes/n1/drain", func(c *client.Client) error { return c.DrainNode(ctx, "n1") }},
+		{"DELETE /v1/cluster/nodes/n1/drain", func(c *client.Client) error { return c.UndrainNode(ctx, "n1") }},
 		{"DELETE /v1/cluster/nodes/n%2F1", func(c *client.Client) error { _, err := c.RemoveNode(ctx, "n/1"); return err }},
 	} {
 		f := &fakeAPI{}

@@ -30,7 +30,8 @@ func TestMain(m *testing.M) {
 	case "stopped":
 		syncUntilToldToGoOn(os.Args[1])
 	default:
-		appendUntilFault(role, os.Args[1])
+		fault, outlives := strings.CutSuffix(os.Args[1], ", outlived")
+		appendUntilFault(role, fault, outlives)
 	}
 }
 
@@ -114,13 +115,27 @@ func syncUntilToldToGoOn(limit string) {
 }
 
 // appendUntilFault appends to a log and says what is acknowledged, until the
-// writes to files of the kind fail.
-func appendUntilFault(role, fault string) {
+// writes to files of the kind fail. If the process outlives the fault, the disk works again meanwhile.
+func appendUntilFault(role, fault string, outlives bool) {
 	disk := storagetest.NewDisk()
 	db, err := Open("data", Options{FS: disk.FS(), MemTableBytes: 64 << 10, Logger: slog.New(slog.NewTextHandler(os.Stderr, nil))})
 	fatal(err)
 	log, err := db.Group(1).Log()
 	fatal(err)
+	if outlives {
+		db.BeforeExit(func() {
+			disk.BeforeWrite(nil)
+			fmt.Println("outlives")
+			saved := make(chan error)
+			go func() { saved <- db.Local().Save("later", nil) }()
+			select {
+			case err := <-saved:
+				fmt.Println("a later write has returned:", err)
+			case <-time.After(100 * time.Millisecond):
+				fmt.Println("may end")
+			}
+		})
+	}
 	for i := uint64(1); i < 2000; i++ {
 		if i == 20 {
 			disk.BeforeWrite(func(w storagetest.Write) error { return faultOf(role, fault, w) })

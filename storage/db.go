@@ -26,6 +26,7 @@ type DB struct {
 	notes   *Journal
 	records recordCache
 	syncs   syncPacer
+	latency latencyMeter
 	synced  atomic.Uint64 // see Metrics.Syncs
 	purging atomic.Bool   // see Purge
 

@@ -20,6 +20,7 @@ type failer struct {
 	fatal  func(reason string)
 	limit  time.Duration // Options.StallLimit
 	pauses *pauseDetector
+	exit   *pendingExit // nil: a fault ends the process at once
 	fs     vfs.FS
 	dir    string // of the store
 
@@ -28,12 +29,36 @@ type failer struct {
 
 var _ pebble.Logger = failer{}
 
-// fail never returns. If Fatal returns against its contract, a panic is better than
-// acknowledging a lost write.
+// fail ends the process after a write or a read that has failed.
 func (f failer) fail(reason string) {
-	f.logger.Error("store failed; the process ends so that nothing unsaved is acknowledged", "reason", reason)
+	if f.exit != nil {
+		f.exit.fault.CompareAndSwap(nil, &reason)
+	}
+	f.endProcess(reason)
+}
+
+// endProcess never returns. If Fatal returns against its contract, a panic is better than
+// acknowledging a lost write.
+func (f failer) endProcess(reason string) {
+	f.exit.wait(func() {
+		f.logger.Error("store failed; the process ends so that nothing unsaved is acknowledged", "reason", reason)
+	})
 	f.fatal(reason)
 	panic("storage: Options.Fatal returned: " + reason)
+}
+
+// checkWrite is called after each write and sync of a log or a manifest. While the process outlives a fault, it
+// does not return, because Pebble would acknowledge the write, or panic at its error.
+func (f failer) checkWrite(err error) {
+	if !f.exit.isDelayed() {
+		return
+	}
+	if err != nil {
+		f.Fatalf("%v", err)
+	}
+	if reason := f.exit.fault.Load(); reason != nil {
+		f.endProcess(*reason)
+	}
 }
 
 // Infof logs Pebble's messages at debug level.
@@ -126,7 +151,7 @@ func (f failer) diskSlow(info vfs.DiskSlowInfo) {
 		f.logger.Warn("the process was paused during a write", "for", stood)
 		return
 	}
-	f.fail(fmt.Sprintf("disk stalled: %s", info))
+	f.endProcess(fmt.Sprintf("disk stalled: %s", info))
 }
 
 func (f failer) listener() *pebble.EventListener {

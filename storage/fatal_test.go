@@ -46,6 +46,23 @@ func TestDiskFaultEndsTheProcessAndNothingMoreIsAcknowledged(t *testing.T) {
 	}
 }
 
+func TestAProcessThatOutlivesAFaultCompletesNoSync(t *testing.T) {
+	for _, where := range []string{"sync of the log", "write to the log", "any table", "the end of a file of values", "the manifest"} {
+		t.Run(where, func(t *testing.T) {
+			cmd := child(t, where, "broken, outlived")
+			var out, log bytes.Buffer
+			cmd.Stdout, cmd.Stderr = &out, &log
+			err := cmd.Run()
+			if exit := (*exec.ExitError)(nil); !errors.As(err, &exit) || exit.ExitCode() != 1 || !strings.Contains(log.String(), "disk fault") {
+				t.Fatalf("ended with %v, want status 1 and the reason\n%s%s", err, &out, &log)
+			}
+			if _, after, _ := strings.Cut(out.String(), "outlives\n"); !strings.HasSuffix(after, "may end\n") {
+				t.Errorf("after the fault:\n%s", after)
+			}
+		})
+	}
+}
+
 func TestDamageThatIsFoundWhileReadingEndsTheProcessWithTheWayOut(t *testing.T) {
 	fs := vfs.NewMem()
 	db, err := Open("data", Options{FS: fs})

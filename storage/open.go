@@ -31,9 +31,10 @@ const formatMagic = "grantd"
 // read, the store opens, and [DB.Loss] says so.
 func Open(dir string, o Options) (*DB, error) {
 	o = o.withDefaults()
-	f := failer{logger: o.Logger, fatal: o.Fatal, fs: o.FS, dir: dir}
+	f := failer{logger: o.Logger, fatal: o.Fatal, fs: o.FS, dir: dir, exit: newPendingExit()}
 	fsys, watch := o.fileSystem(f)
 	db := &DB{fs: fsys, dir: dir, reserve: NewDiskReserve(fsys, dir), watch: watch, failer: f, groups: map[uint16]*Group{}}
+	db.latency.onSync = o.OnSync
 	if err := db.open(o); err != nil {
 		_ = watch.Close()
 		return nil, err
@@ -67,7 +68,7 @@ func (db *DB) openLocked(o Options, lock *pebble.Lock) error {
 	if err := db.admit(in); err != nil {
 		return err
 	}
-	marked, err := openWatermark(db.fs, db.dir, in.marks, &db.synced)
+	marked, err := openWatermark(db, in.marks)
 	if err != nil {
 		return notWritable(db.dir, err)
 	}

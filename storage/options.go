@@ -40,13 +40,12 @@ type Options struct {
 	// MemTableBytes is the size of one table in memory. There are up to four, usually
 	// one or two; 0: DefaultMemTableBytes.
 	MemTableBytes uint64
-	// StallLimit is how long a single write or sync may hang before the process ends,
-	// so that another replica can lead. Without the limit, a hanging disk would stop a
-	// raft group while its heartbeats go on. It is noticed up to 2 s later. Time in
-	// which the whole process was paused does not count. A few seconds are right if
-	// other replicas can take over; a single node gains nothing from ending. 0:
-	// DefaultStallLimit if FS is nil, otherwise no limit. Negative: no limit.
+	// StallLimit is how long a single write or sync may hang before the process ends.
+	// It is noticed up to 2 s later. Time in which the whole process was paused does not
+	// count. 0: DefaultStallLimit if FS is nil, otherwise no limit. Negative: no limit.
 	StallLimit time.Duration
+	// OnSync gets the duration of each sync of the write-ahead log. It must not block, and may be nil.
+	OnSync func(time.Duration)
 	// NewCompactionScheduler replaces Pebble's scheduler of compactions, which wakes ten times a second. Tests
 	// in which hours of virtual time pass use one that does not. nil: Pebble's own.
 	NewCompactionScheduler func() pebble.CompactionScheduler

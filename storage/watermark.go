@@ -63,10 +63,11 @@ func (all marks) of(kind pebblefile.Kind, num uint64) int64 {
 	return 0
 }
 
-// watermark is a file system that keeps the watermark file up to date.
+// watermark is a file system that keeps the watermark file up to date. It also shows the store how the writes
+// of its logs and manifests go.
 type watermark struct {
 	vfs.FS
-	synced *atomic.Uint64 // counts the syncs
+	db *DB
 
 	mu    sync.Mutex
 	file  vfs.File
@@ -75,12 +76,12 @@ type watermark struct {
 }
 
 // openWatermark replaces the marks of a directory, and syncs them.
-func openWatermark(fs vfs.FS, dir string, all marks, synced *atomic.Uint64) (*watermark, error) {
-	file, err := fs.OpenReadWrite(fs.PathJoin(dir, watermarkName), vfs.WriteCategoryUnspecified)
+func openWatermark(db *DB, all marks) (*watermark, error) {
+	file, err := db.fs.OpenReadWrite(db.fs.PathJoin(db.dir, watermarkName), vfs.WriteCategoryUnspecified)
 	if err != nil {
 		return nil, err
 	}
-	w := &watermark{FS: fs, synced: synced, file: file, marks: all}
+	w := &watermark{FS: db.fs, db: db, file: file, marks: all}
 	if err = w.write(); err == nil {
 		err = file.Sync()
 	}
@@ -104,7 +105,7 @@ func (w *watermark) write() error {
 
 // raise records a sync.
 func (w *watermark) raise(m mark) {
-	w.synced.Add(1)
+	w.db.synced.Add(1)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	others := slices.DeleteFunc(w.marks, func(o mark) bool { return o.num == m.num })
@@ -148,7 +149,9 @@ type markedFile struct {
 }
 
 func (f *markedFile) Write(p []byte) (int, error) {
+	f.begin()
 	n, err := f.File.Write(p)
+	f.end(false, err)
 	f.written.Add(int64(n))
 	return n, err
 }
@@ -159,9 +162,27 @@ func (f *markedFile) SyncData() error { return f.marked(f.File.SyncData) }
 
 func (f *markedFile) marked(sync func() error) error {
 	length := f.written.Load()
-	if err := sync(); err != nil {
+	f.begin()
+	err := sync()
+	f.end(true, err)
+	if err != nil {
 		return err
 	}
 	f.watermark.raise(mark{f.kind, f.num, length})
 	return nil
+}
+
+// begin and end surround each write and sync.
+func (f *markedFile) begin() {
+	if f.kind == pebblefile.KindLog {
+		f.watermark.db.latency.begin()
+	}
+}
+
+func (f *markedFile) end(isSync bool, err error) {
+	db := f.watermark.db
+	db.failer.checkWrite(err)
+	if f.kind == pebblefile.KindLog {
+		db.latency.end(isSync)
+	}
 }

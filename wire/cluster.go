@@ -11,6 +11,15 @@ const (
 	NodeRemoved = "removed"
 )
 
+// Why a node is unfit to lead and to serve.
+const (
+	UnfitDrained   = "drained"
+	UnfitDisk      = "disk"
+	UnfitClock     = "clock"
+	UnfitPeers     = "peers"
+	UnfitProviders = "providers"
+)
+
 // Cluster holds the nodes and the shards of the cluster.
 type Cluster struct {
 	Nodes  []Node  `json:"nodes"`
@@ -29,6 +38,16 @@ type Node struct {
 	// The number of raft groups that the node cannot lead yet, because its disk is a copy or was restored from
 	// a snapshot.
 	CatchingUp int `json:"catching_up,omitempty" minimum:"1"`
+	// The node's availability zone, if it names one.
+	Zone string `json:"zone,omitempty"`
+	// True if an operator has drained the node.
+	Drained bool `json:"drained,omitempty"`
+	// Why the node is unfit to lead and to serve: it is drained, its disk is slow, its clock is wrong, or it
+	// cannot reach other nodes or providers. A node that is fit does not have this field.
+	Unfit string `json:"unfit,omitempty" values:"UnfitDrained..UnfitProviders"`
+	// True if the node is set aside because it is unfit. It then leads no shards, is not ready, and forwards
+	// requests to other nodes. An unfit node stays in service while the cluster cannot spare it.
+	SetAside bool `json:"set_aside,omitempty"`
 }
 
 // NodeRemoval is the progress of a node's removal.

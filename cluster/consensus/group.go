@@ -49,6 +49,7 @@ type Group struct {
 	failedTransfers failedTransfers // of the leadership
 	members         *notifier       // of a changed configuration
 	notify          chan bool       // from raft: leadership gained or lost
+	replaced        chan struct{}   // capacity 1: see noteCall
 	leaderChanges   *leaderChanges
 	stop            chan struct{}  // closed when raft has stopped
 	done            sync.WaitGroup // the goroutines that stop ends
@@ -65,7 +66,7 @@ func newGroup(id uint16, h *Host) *Group {
 	g := &Group{
 		id: id, node: h.cfg.Node, state: h.cfg.DB.Group(id), pending: newPendingProposals(newBoot()), lease: newLease(h.cfg.Node, h.cfg.Timing), leaderChanges: h.leaderChanges, members: new(notifier),
 		queue: make(chan *proposal, queueLen), urgent: make(chan *proposal), holds: make(chan bool),
-		changes: make(chan struct{}, 1), notify: make(chan bool), stop: make(chan struct{}), leaving: make(chan struct{}), stopped: make(chan struct{}),
+		changes: make(chan struct{}, 1), notify: make(chan bool), replaced: make(chan struct{}, 1), stop: make(chan struct{}), leaving: make(chan struct{}), stopped: make(chan struct{}),
 	}
 	g.grants = &readGrants{followers: make(map[string]*follower), expired: &h.leaseTimeouts}
 	g.succession, g.clock = &succession{span: withClockMargin(g.lease.span)}, h.cfg.LeaseClock
@@ -95,7 +96,7 @@ func (g *Group) IsLeader() (term uint64, ok bool) {
 // in term, and no other node does. It never blocks. False means nothing; [Group.Prove]
 // can find out.
 func (g *Group) HasLease(term uint64, now time.Time) bool {
-	return term != 0 && g.raft.CurrentTerm() == term && (g.lease.holds(term, now) || g.lease.alone(term, now, g.voters))
+	return term != 0 && g.raft.CurrentTerm() == term && (g.lease.holds(term, now) || g.lease.alone(term, now, g.Voters))
 }
 
 // Heard returns the time of the newest message of this leader that another member has
@@ -121,8 +122,8 @@ func (g *Group) Prove(ctx context.Context, term uint64) error {
 	return nil
 }
 
-// voters returns the newest voters that raft knows, committed or not.
-func (g *Group) voters() []string {
+// Voters returns the newest voters that raft knows, committed or not.
+func (g *Group) Voters() []string {
 	f := g.raft.GetConfiguration()
 	if f.Error() != nil { // it answers from memory, at once
 		return nil
@@ -134,7 +135,11 @@ func (g *Group) voters() []string {
 // newest term that it has seen. node is empty if no leader is known.
 func (g *Group) Leader() (node string, term uint64) {
 	_, id := g.raft.LeaderWithID()
-	return string(id), g.raft.CurrentTerm()
+	term = g.raft.CurrentTerm()
+	if node, laterTerm, ok := g.successor(term); ok {
+		return node, laterTerm
+	}
+	return string(id), term
 }
 
 // Progress returns the newest entry that this node has applied, and the newest entry of
@@ -238,8 +243,13 @@ func (g *Group) watch() {
 			reached = nil
 			if o.err == nil {
 				g.pending.gain(o.term)
-				g.lease.begin(o.term, g.voters)
+				g.lease.begin(o.term, g.Voters)
+				g.leaderChanges.gains.Add(1)
 				g.leaderChanges.add(LeaderChange{Group: g.id, Leading: true, Term: o.term})
+			}
+		case <-g.replaced:
+			if g.isReplaced() {
+				g.lost()
 			}
 		case <-g.stop:
 			return

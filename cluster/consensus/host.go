@@ -160,3 +160,6 @@ func (h *Host) Shards() int { return h.cfg.Shards }
 // Leading with a higher term: the lower one is over. [Group.IsLeader] shows a loss
 // before it is reported here. Close closes the channel.
 func (h *Host) Leadership() <-chan LeaderChange { return h.leaderChanges.out }
+
+// LeadershipGains returns how often this node has become the leader of a group.
+func (h *Host) LeadershipGains() uint64 { return h.leaderChanges.gains.Load() }

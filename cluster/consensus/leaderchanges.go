@@ -1,6 +1,9 @@
 package consensus
 
-import "sync"
+import (
+	"sync"
+	"sync/atomic"
+)
 
 // LeaderChange tells that this node has started or stopped leading a group.
 type LeaderChange struct {
@@ -17,6 +20,8 @@ type LeaderChange struct {
 type leaderChanges struct {
 	out  chan LeaderChange
 	wake chan struct{} // capacity 1
+	// gains counts the leaderships that have begun.
+	gains atomic.Uint64
 
 	mu      sync.Mutex
 	waiting map[uint16]LeaderChange

@@ -170,6 +170,7 @@ func (h *Host) startRaft(g *Group, log *storage.Log) error {
 			if err := g.succession.take(cmd); err != nil {
 				return err
 			}
+			g.noteCall()
 			g.beats.admitNewVoter(cmd)
 			return g.promises.take(cmd)
 		})
@@ -184,7 +185,7 @@ func (h *Host) startRaft(g *Group, log *storage.Log) error {
 	g.wires = trans
 	if t, ok := trans.(answering); ok {
 		t.OnAnswer(func(node string, term uint64, sent time.Time, replicated bool) {
-			g.lease.answered(node, term, sent, g.voters)
+			g.lease.answered(node, term, sent, g.Voters)
 			g.grants.answered(node, term, 0)
 			if replicated {
 				g.failedTransfers.replicated(node, sent)

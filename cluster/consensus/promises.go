@@ -31,6 +31,8 @@ type promises struct {
 	least  atomic.Uint64 // leaders of earlier terms are refused
 	// reached is the term of the newest candidate that has all that this replica owes.
 	reached atomic.Uint64
+	// resigned is set by [Group.SetResigned].
+	resigned atomic.Bool
 }
 
 // voting restricts the votes of a node in all of its groups.
@@ -120,6 +122,9 @@ func (p *promises) owedBy(candidate storage.Position) error {
 func (p *promises) stand() error {
 	if p.stale.Load() {
 		return errStale
+	}
+	if p.resigned.Load() {
+		return errResigned
 	}
 	behind, err := p.state.Behind()
 	if err == nil && behind {

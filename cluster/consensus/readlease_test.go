@@ -208,7 +208,7 @@ func TestVoterIsRemovedOnlyWhenItsLeaseHasExpired(t *testing.T) {
 		}
 		removed := make(chan error, 1)
 		go func() { removed <- r.lead.Remove(t.Context(), r.holder.node, members.Index) }()
-		for slices.Contains(r.lead.voters(), r.holder.node) && len(removed) == 0 {
+		for slices.Contains(r.lead.Voters(), r.holder.node) && len(removed) == 0 {
 			time.Sleep(time.Millisecond)
 			r.renew(r.holder)
 		}

@@ -65,6 +65,13 @@ func (s *succession) take(cmd any) error {
 	return nil
 }
 
+// newestLeader returns the newest leader that has called, and its term.
+func (s *succession) newestLeader() (node string, term uint64) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.leader, s.leaderTerm
+}
+
 // expiredLeader returns the previous leader if it certainly has no lease, and otherwise "". This node must
 // have applied an entry of its own term.
 //
@@ -86,7 +93,7 @@ func (g *Group) awaitEarlierLeases(term uint64, elected time.Time) bool {
 	if g.writes == nil {
 		return true
 	}
-	voters, previous := g.voters(), g.succession.expiredLeader()
+	voters, previous := g.Voters(), g.succession.expiredLeader()
 	expiry := time.NewTimer(time.Until(elected.Add(g.succession.span)))
 	defer expiry.Stop()
 	for {

@@ -65,6 +65,10 @@ var (
 	ForbiddenTransfers = added(Release1_3, "integrations that refuse transfers")
 )
 
+// SetAside stores nothing that an earlier version could not read. But such a version would keep giving shards to a node
+// that is set aside.
+var SetAside = Feature{Level: Release1_3, Name: "drained nodes"}
+
 // Setting returns the feature of a field of the catalogue. An older node cannot use a provider or an integration
 // that sets the field, and stops refreshing its accounts.
 func Setting(level Level, name string) Feature {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/tls"
 	"encoding/binary"
-	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -86,6 +85,10 @@ func (p *Port) serve(raw net.Conn) {
 		t.serve(c)
 	case err == nil && isMux(c.ConnectionState().NegotiatedProtocol):
 		p.serveMux(c)
+	case err == nil && c.ConnectionState().NegotiatedProtocol == ProtocolHTTP:
+		if err = p.offerHTTP(c); err != nil {
+			p.refused(c, err)
+		}
 	case err == nil:
 		if err = p.offer(c); err != nil {
 			p.refused(c, err)
@@ -109,7 +112,7 @@ func (p *Port) refused(c *conn, err error) {
 }
 
 // greet does the handshake of an accepted connection and finds its transport; nil: the
-// connection is for RPC, or a mux. After an error it returns the connection, closed, if
+// connection is for RPC or HTTP, or a mux. After an error it returns the connection, closed, if
 // the peer is authenticated; otherwise the caller has to close raw.
 func (p *Port) greet(raw net.Conn, release func()) (*conn, *transport, error) {
 	ctx, cancel := context.WithTimeout(p.ctx, p.cfg.Timing.Handshake)
@@ -159,7 +162,7 @@ func (p *Port) greet(raw net.Conn, release func()) (*conn, *transport, error) {
 		}
 	}
 	switch state.NegotiatedProtocol {
-	case ProtocolRPC:
+	case ProtocolRPC, ProtocolHTTP:
 		return c, nil, nil
 	case ProtocolMux, ProtocolGreetedMux:
 		// This tells the dialling end that its certificate was accepted.
@@ -236,16 +239,5 @@ func (p *Port) offer(c *conn) error {
 		_ = c.Close()
 		return fmt.Errorf("%w: %d RPC connections of one name", ErrTooMany, n)
 	}
-	wait := time.NewTimer(p.cfg.Timing.Handshake)
-	defer wait.Stop()
-	select {
-	case p.rpc.queue <- c:
-		return p.rpc.recheck()
-	case <-p.rpc.closed:
-		_ = c.Close()
-		return ErrClosed
-	case <-wait.C:
-		_ = c.Close()
-		return errors.New("no listener accepts RPC connections")
-	}
+	return p.rpc.offer(c, p.cfg.Timing.Handshake)
 }

@@ -113,8 +113,8 @@ func TestInvalidCertificatesAreRefused(t *testing.T) {
 	}{
 		"no certificate":        {anonymous, "didn't provide a certificate"},
 		"foreign authority":     {stranger(signed(t, foreign, template(both, false, "grantd://node/n2")), ProtocolStream), ErrUntrusted.Error()},
-		"client on raft":        {stranger(identityOf(t, clientPEM(t, "svc", ca)), ProtocolStream), "client/svc asks for a raft stream"},
-		"client on a mux":       {stranger(identityOf(t, clientPEM(t, "svc", ca)), ProtocolMux), "client/svc asks for a raft stream"},
+		"client on raft":        {stranger(identityOf(t, clientPEM(t, "svc", ca)), ProtocolStream), "client/svc asks for a protocol that only nodes may use"},
+		"client on a mux":       {stranger(identityOf(t, clientPEM(t, "svc", ca)), ProtocolMux), "client/svc asks for a protocol that only nodes may use"},
 		"expired":               {stranger(signed(t, ca, expired), ProtocolStream), ErrExpired.Error()},
 		"for servers only":      {stranger(signed(t, ca, template(both[:1], false, "grantd://node/n2")), ProtocolStream), "incompatible key usage"},
 		"an authority's":        {stranger(signed(t, ca, template(both, true, "grantd://node/n2")), ProtocolRPC), ErrUntrusted.Error()},

@@ -80,6 +80,12 @@ func (w *connSet) leave(c *conn) {
 	delete(w.in, c)
 }
 
+func (w *connSet) len() int {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return len(w.in)
+}
+
 // of returns the accepted connections of a peer.
 func (w *connSet) of(p Peer) []*conn {
 	w.mu.Lock()

@@ -14,6 +14,8 @@ const (
 	ProtocolMux    = "grantd-raft/2"
 	ProtocolStream = "grantd-raft/1"
 	ProtocolRPC    = "h2"
+	// ProtocolHTTP is HTTP/1.1, for requests that a node forwards.
+	ProtocolHTTP = "grantd-http/1"
 
 	// The same protocols with greetings first; see [Greeter].
 	ProtocolGreetedMux    = "grantd-raft/4"
@@ -25,7 +27,7 @@ const (
 func (id *Identity) serverTLS() *tls.Config {
 	return &tls.Config{
 		MinVersion: tls.VersionTLS13,
-		NextProtos: []string{ProtocolMux, ProtocolStream, ProtocolRPC},
+		NextProtos: []string{ProtocolMux, ProtocolStream, ProtocolRPC, ProtocolHTTP},
 		// Accept any certificate here: VerifyConnection checks it against the current
 		// authorities.
 		ClientAuth:             tls.RequireAnyClientCert,
@@ -47,7 +49,7 @@ func (id *Identity) admit(s tls.ConnectionState) (Peer, error) {
 	case s.NegotiatedProtocol == "": // no protocol, or one that crypto/tls takes for an old client of h2
 		return Peer{}, errors.New("peer asks by ALPN for no protocol that this node supports")
 	case s.NegotiatedProtocol != ProtocolRPC && p.Role != RoleNode:
-		return Peer{}, fmt.Errorf("%w: %s asks for a raft stream", ErrNotAllowed, p)
+		return Peer{}, fmt.Errorf("%w: %s asks for a protocol that only nodes may use", ErrNotAllowed, p)
 	}
 	return p, nil
 }

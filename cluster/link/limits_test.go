@@ -105,12 +105,12 @@ func TestQueueOfRPCIsBounded(t *testing.T) {
 	defer n1.stop(t)
 	n2 := n.start("n2", nodePEM(t, "n2", ca), func(c *Config) { impatient(c) })
 	defer n2.stop(t)
-	for range rpcQueue + 1 {
+	for range acceptQueue + 1 {
 		if _, err := n1.DialRPC(t.Context(), "n2"); err != nil {
 			t.Fatal(err)
 		}
 	}
-	n2.log.await(t, "peer=node/n1", "no listener accepts RPC connections")
+	n2.log.await(t, "peer=node/n1", "no listener accepts the connection")
 }
 
 // TestTooManyConnectionsAreRefused: only those above the limit are refused.

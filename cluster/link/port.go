@@ -35,7 +35,10 @@ type Port struct {
 	muxes    connSet       // the accepted muxes
 	held     atomic.Int64  // bytes of messages that wait for their groups
 	beats    chan struct{} // capacity 1: full while something waits for the next beat
-	rpc      *rpcListener
+	rpc      *listener
+
+	http      *listener
+	httpConns connSet // accepted
 
 	mu         sync.Mutex
 	transports map[uint16]*transport
@@ -58,7 +61,7 @@ func Open(cfg Config) (*Port, error) {
 		cfg: cfg, id: cfg.Identity,
 		strangers: loglimit.New(cfg.Logger, time.Second, 10), peers: loglimit.New(cfg.Logger, time.Second, 10), lines: raftlog.NewLines(cfg.Logger),
 		slots: make(chan struct{}, cfg.Limits.Handshakes), large: make(chan struct{}, largeAtOnce),
-		rpc:        &rpcListener{addr: cfg.Listener.Addr(), queue: make(chan *conn, rpcQueue), closed: make(chan struct{})},
+		rpc: newListener(cfg.Listener.Addr()), http: newListener(cfg.Listener.Addr()),
 		transports: map[uint16]*transport{}, muxDialers: map[string]*muxDialers{}, beats: make(chan struct{}, 1),
 	}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
@@ -88,6 +91,7 @@ func (p *Port) Close(ctx context.Context) error {
 		err = nil
 	}
 	_ = p.rpc.Close()
+	_ = p.http.Close()
 	gone := make(chan struct{})
 	go func() {
 		for _, t := range open {
@@ -95,6 +99,7 @@ func (p *Port) Close(ctx context.Context) error {
 		}
 		p.conns.closeAll()
 		p.muxes.closeAll()
+		p.httpConns.closeAll()
 		p.done.Wait()
 		close(gone)
 	}()

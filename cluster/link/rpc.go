@@ -2,19 +2,25 @@ package link
 
 import (
 	"context"
+	"errors"
 	"net"
 	"sync"
+	"time"
 )
 
-// rpcQueue bounds the RPC connections that wait for Accept.
-const rpcQueue = 64
+// acceptQueue bounds the connections that wait for a listener's Accept.
+const acceptQueue = 64
 
-// rpcListener returns the RPC connections of authenticated peers.
-type rpcListener struct {
+// listener returns the connections of authenticated peers that speak one protocol.
+type listener struct {
 	addr   net.Addr
 	queue  chan *conn
 	once   sync.Once
 	closed chan struct{}
+}
+
+func newListener(addr net.Addr) *listener {
+	return &listener{addr: addr, queue: make(chan *conn, acceptQueue), closed: make(chan struct{})}
 }
 
 // RPC returns the listener of RPC connections; each call returns the same one. [PeerOf]
@@ -23,7 +29,7 @@ type rpcListener struct {
 func (p *Port) RPC() net.Listener { return p.rpc }
 
 // Accept returns the next connection, or net.ErrClosed.
-func (l *rpcListener) Accept() (net.Conn, error) {
+func (l *listener) Accept() (net.Conn, error) {
 	select {
 	case <-l.closed:
 		return nil, net.ErrClosed
@@ -38,13 +44,13 @@ func (l *rpcListener) Accept() (net.Conn, error) {
 }
 
 // Close refuses further connections and closes those that wait for Accept.
-func (l *rpcListener) Close() error {
+func (l *listener) Close() error {
 	l.once.Do(func() { close(l.closed) })
 	l.drain()
 	return nil
 }
 
-func (l *rpcListener) drain() {
+func (l *listener) drain() {
 	for {
 		select {
 		case c := <-l.queue:
@@ -55,8 +61,24 @@ func (l *rpcListener) drain() {
 	}
 }
 
+// offer queues a connection for Accept, or closes it.
+func (l *listener) offer(c *conn, timeout time.Duration) error {
+	wait := time.NewTimer(timeout)
+	defer wait.Stop()
+	select {
+	case l.queue <- c:
+		return l.recheck()
+	case <-l.closed:
+		_ = c.Close()
+		return ErrClosed
+	case <-wait.C:
+		_ = c.Close()
+		return errors.New("no listener accepts the connection")
+	}
+}
+
 // recheck closes a connection that entered the queue while the listener was closed.
-func (l *rpcListener) recheck() error {
+func (l *listener) recheck() error {
 	select {
 	case <-l.closed:
 		l.drain()
@@ -67,7 +89,7 @@ func (l *rpcListener) recheck() error {
 }
 
 // Addr returns the port's address.
-func (l *rpcListener) Addr() net.Addr { return l.addr }
+func (l *listener) Addr() net.Addr { return l.addr }
 
 // DialRPC connects to a node for RPC. This end has verified the node; if the node
 // refuses this end's certificate, the first read fails. The connection ends with the

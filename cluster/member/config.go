@@ -12,6 +12,7 @@ import (
 
 	"github.com/grantd/grantd/cluster/consensus"
 	"github.com/grantd/grantd/cluster/feature"
+	"github.com/grantd/grantd/cluster/fitness"
 	"github.com/grantd/grantd/cluster/gossip"
 	"github.com/grantd/grantd/cluster/link"
 	"github.com/grantd/grantd/cluster/placement"
@@ -38,6 +39,8 @@ type Config struct {
 	Logger *slog.Logger
 	// Tracer makes the spans of other nodes' requests; nil: there are none.
 	Tracer trace.Tracer
+	// ProbeHost is as in [fitness.Config]. A member of a cluster needs it.
+	ProbeHost func(context.Context, fitness.Target) fitness.Reach
 	// Failed, if set, is called when the node cannot go on. It must not block.
 	Failed func(error)
 
@@ -80,6 +83,12 @@ type ClusterConfig struct {
 	Timing consensus.Timing
 	// LeaseClock times the read leases that this node holds; nil: the machine's clocks.
 	LeaseClock consensus.Clock
+	// WallClock is the clock that this node compares with those of the others; nil: the machine's.
+	WallClock func() time.Time
+	// Zone is the node's availability zone; empty: it names none.
+	Zone string
+	// NeverSetAside makes the node only report that it is unfit.
+	NeverSetAside bool
 }
 
 // StallLimit returns how long a write to the disk may hang before the process must end;
@@ -88,7 +97,7 @@ func (c *ClusterConfig) StallLimit() time.Duration {
 	if c == nil {
 		return 0
 	}
-	return stallLimit
+	return storage.DefaultStallLimit
 }
 
 // Discard closes what was opened for a node that does not start.
@@ -110,11 +119,6 @@ func (c *ClusterConfig) Discard() error {
 // raft allows, because a saturated node hears its followers late. It stops answering reads earlier.
 var defaultTiming = consensus.Timing{Heartbeat: 400 * time.Millisecond, Election: 400 * time.Millisecond, Lease: 400 * time.Millisecond}
 
-const (
-	// stallLimit is for nodes in a cluster. A disk that hangs does not stop raft's heartbeats,
-	// so other nodes can only take over the shards of such a node if its process ends.
-	stallLimit = 5 * time.Second
-	// raftTimeout bounds one message of raft. While the node that should take over a group
-	// does not answer, the group takes no writes.
-	raftTimeout = 2 * time.Second
-)
+// raftTimeout bounds one message of raft. While the node that should take over a group
+// does not answer, the group takes no writes.
+const raftTimeout = 2 * time.Second

@@ -14,6 +14,7 @@
 //     should get requests. presence.go notices that the process was paused.
 //   - kv.go is the registry's store, and catchup.go tells whether its copy here is
 //     current.
+//   - fitness.go connects package fitness, which sets a sick node aside, and drains nodes.
 //   - features.go puts writes behind the gate of package feature.
 //   - greeter.go recognises another process with this node's name, and a disk that was
 //     put back. recover.go lets such a disk catch up before the node votes.

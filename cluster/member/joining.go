@@ -33,7 +33,7 @@ func (m *Member) join(ctx context.Context) (none placement.Membership, err error
 	if err != nil {
 		return none, err
 	}
-	m.self = placement.Node{Name: m.name, DataID: dataID, RPC: m.cluster.RPC, HTTP: m.cluster.HTTP, Version: m.cluster.Version}
+	m.self = placement.Node{Name: m.name, DataID: dataID, RPC: m.cluster.RPC, HTTP: m.cluster.HTTP, Version: m.cluster.Version, Zone: m.cluster.Zone}
 	m.self.Features = placement.Features{Level: feature.Current(), Version: m.self.Version}
 	if err := m.startGossip(); err != nil {
 		return none, err
@@ -82,6 +82,7 @@ func (m *Member) place(ctx context.Context, membership placement.Membership) err
 	p, err := placement.Open(placement.Config{
 		Self: m.self, Cluster: membership.Cluster, Shards: m.host.Shards(), KEK: m.cfg.KEK,
 		KV: m.kv, Groups: groups{m.host}, Gossip: ownMembers{members{m.gossip}, membership.Cluster}, Peers: placementPeers{m}, Local: m.db.Local(), Logger: m.log,
+		Unfit: m.fitness.MustNotLead,
 		Options: placement.Options{
 			Place: ring.Place, Replicas: m.cluster.Replicas, Expect: m.cluster.Expect, RebuildAfter: m.cluster.RebuildAfter, MaxMoving: m.cluster.MaxMoving,
 		},
@@ -99,7 +100,7 @@ func (m *Member) place(ctx context.Context, membership placement.Membership) err
 		return err
 	}
 	asks, cancel := context.WithCancel(context.Background())
-	m.stopAsks = cancel
+	m.asks, m.stopAsks = asks, cancel
 	m.background.Go(func() { m.greetAll(asks) })
 	m.background.Go(func() { m.keepMarks(asks) })
 	m.background.Go(func() { m.confirmMembership(asks) })

@@ -16,6 +16,7 @@ import (
 
 	"github.com/grantd/grantd/cluster/consensus"
 	"github.com/grantd/grantd/cluster/feature"
+	"github.com/grantd/grantd/cluster/fitness"
 	"github.com/grantd/grantd/cluster/gossip"
 	"github.com/grantd/grantd/cluster/link"
 	"github.com/grantd/grantd/cluster/link/grpclink"
@@ -68,6 +69,10 @@ type Member struct {
 
 	demand leaseDemand
 
+	fitness    *fitness.Monitor
+	clock      *fitness.Clock
+	diskFailed atomic.Bool
+
 	began    time.Time
 	caughtUp atomic.Pointer[time.Time] // when the copy of the meta group was last current; nil: not yet
 	sound    atomic.Pointer[time.Time] // when the node last lacked nothing; nil: not yet
@@ -76,6 +81,7 @@ type Member struct {
 
 	closing    atomic.Bool
 	done       chan struct{}      // closed to end what runs in the background
+	asks       context.Context    // of background requests to other nodes
 	stopAsks   context.CancelFunc // ends background requests to other nodes; nil: there are none
 	background sync.WaitGroup
 }
@@ -92,6 +98,8 @@ func New(c Config) *Member {
 	m.gate = feature.Gate{Nodes: m.levels, Rules: c.Rules}
 	if c.Cluster != nil {
 		m.cluster = *c.Cluster
+		m.clock = fitness.NewClock(m.cluster.WallClock)
+		m.fitness = m.newMonitor()
 		m.cluster.TrustCopy = cmp.Or(m.cluster.TrustCopy, defaultTrustCopy)
 		if m.cluster.Timing == (consensus.Timing{}) {
 			m.cluster.Timing = defaultTiming
@@ -168,7 +176,7 @@ func (m *Member) open() (err error) {
 func (m *Member) startServer() {
 	m.peers = rpc.NewPeers(rpc.PeersConfig{Dial: m.port.DialRPC})
 	m.server = rpc.NewServer(rpc.ServerConfig{
-		Node: m.name, Identify: identify, Belongs: m.callerBelongs, Logger: m.log, Tracer: m.cfg.Tracer, Options: []grpc.ServerOption{grpclink.Server()},
+		Node: m.name, Identify: identify, Belongs: m.callerBelongs, ForwardTo: m.fitness.ForwardTo, Peers: m.peers, Logger: m.log, Tracer: m.cfg.Tracer, Options: []grpc.ServerOption{grpclink.Server()},
 	})
 	go func() {
 		defer close(m.served)
@@ -192,7 +200,7 @@ func (m *Member) Provide(s rpc.Services) {
 		return
 	}
 	s.Outboxes = outboxes{m}
-	s.Answerers = append(s.Answerers, ofPeer(m, rpc.Join, m.joinServer.Join), ofPeer(m, rpc.Promise, m.joinServer.Promise), ofPeer(m, rpc.Release, m.joinServer.Release), m.readLeases())
+	s.Answerers = append(s.Answerers, ofPeer(m, rpc.Join, m.joinServer.Join), ofPeer(m, rpc.Promise, m.joinServer.Promise), ofPeer(m, rpc.Release, m.joinServer.Release), m.readLeases(), m.fitnessReports())
 	if m.records != nil {
 		s.KV, s.MetaLeader = m.host.KV(), m.MetaLeader
 	}
@@ -202,12 +210,14 @@ func (m *Member) Provide(s rpc.Services) {
 	m.server.Provide(s)
 }
 
-// Watch starts to check readiness and the copy of the registry, and to renew read leases, until Close. The services that
+// Watch starts to check readiness, fitness and the copy of the registry, and to renew read leases, until Close. The services that
 // answer requests about accounts must have been provided before.
 func (m *Member) Watch() {
 	if m.Alone() {
 		return
 	}
+	m.fitness.Start(m.asks)
+	m.background.Go(func() { m.fitness.Run(m.asks) })
 	m.background.Go(m.maintain)
 	m.background.Go(m.followLag)
 	m.background.Go(m.renewReadLeases)

@@ -39,10 +39,11 @@ func (m *Member) MetaLeader() (node string, term uint64) {
 	return "", 0
 }
 
-// LeadsMeta reports whether this node leads the meta group.
+// LeadsMeta reports whether this node leads the meta group, and so does the cluster's periodic work. Much of that work
+// deletes what has expired, so it waits while the node's clock is in doubt.
 func (m *Member) LeadsMeta() bool {
 	leader, _ := m.MetaLeader()
-	return leader == m.name
+	return leader == m.name && (m.Alone() || !m.fitness.YieldsForClock())
 }
 
 // Holds reports whether this node has a complete replica of a shard. A replica that votes has

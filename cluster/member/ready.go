@@ -27,6 +27,14 @@ func (m *Member) Ready() error {
 	if m.Alone() {
 		return m.lacksAlone()
 	}
+	if c := m.fitness.Condition(m.name); c.IsAside() {
+		return fmt.Errorf("the node is set aside (%s)", c.Cause)
+	}
+	return m.connected()
+}
+
+// connected returns why the node lacks its cluster; nil: it does not.
+func (m *Member) connected() error {
 	if m.removed() {
 		return errors.New("the node was removed from the cluster, and ends in a moment")
 	}
@@ -91,7 +99,7 @@ func (m *Member) maintain() {
 		case <-tick.C:
 			m.presence.note(time.Now())
 			// A node that has just started learns the leaders in a moment.
-			if why := m.Ready(); why == nil || time.Since(began) > readyGrace {
+			if why := m.connected(); why == nil || time.Since(began) > readyGrace {
 				m.noteReadiness(why)
 			}
 			m.peers.Retain(m.known())

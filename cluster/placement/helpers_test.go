@@ -17,7 +17,7 @@ var quiet = slog.New(slog.DiscardHandler)
 
 // evenly is a function that places shards. It keeps what it can, and is exact about shares: no
 // node has two replicas, or two ownerships, more than another.
-func evenly(shards, replicas int, members []string, before [][]string) [][]string {
+func evenly(shards, replicas int, members []string, _ map[string]string, before [][]string) [][]string {
 	size := min(replicas, len(members))
 	lists := make([][]string, shards)
 	held := map[string]int{}
@@ -118,7 +118,7 @@ func own(lists [][]string, members []string) {
 func TestShardsAreSpreadEvenly(t *testing.T) {
 	var before [][]string
 	for _, members := range [][]string{{"a"}, {"a", "b", "c"}, {"a", "b", "c", "d", "e"}, {"b", "c", "e"}, {}} {
-		before = evenly(32, 3, members, before)
+		before = evenly(32, 3, members, nil, before)
 		checkShares(t, before, members)
 	}
 }

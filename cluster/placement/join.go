@@ -119,10 +119,10 @@ func (p *Placement) Admit(ctx context.Context, j Joining) (Welcome, error) {
 func (p *Placement) register(ctx context.Context, v *View, n Node) error {
 	old, known := v.Record(n.Name)
 	if known {
-		if old.RPC == n.RPC && old.HTTP == n.HTTP && old.Version == n.Version {
+		if old.isAnnouncedAs(n) {
 			return nil
 		}
-		old.RPC, old.HTTP, old.Version = n.RPC, n.HTTP, n.Version
+		old.RPC, old.HTTP, old.Version, old.Zone = n.RPC, n.HTTP, n.Version, n.Zone
 		n = old
 	} else {
 		n.Standing, n.JoinedAt, n.rev = Active, time.Now().UTC(), 0

@@ -69,7 +69,8 @@ func (p *Placement) handOverAll(ctx context.Context, failed failures) (left int)
 		mu.Lock()
 		to := successor(l, p.cfg.Lag, failed[l.id])
 		mu.Unlock()
-		if to != "" && ctx.Err() == nil {
+		isNoBetter := live[to].Unfit && !p.leaving.Load()
+		if to != "" && !isNoBetter && ctx.Err() == nil {
 			slots <- struct{}{}
 			all.Go(func() {
 				defer func() { <-slots }()
@@ -96,14 +97,16 @@ func (s GroupView) stays(node string) bool {
 
 // successor returns the voter that should lead after this node: the first in the
 // record's order of those that are alive and have caught up. Nodes that failed to take
-// over come last, the latest failure at the end.
+// over come last, the latest failure at the end. An unfit node is chosen only if there is no other.
 func successor(l led, lag uint64, failed []string) string {
 	able := func(node string) bool {
 		return node != l.groupView.Self && slices.Contains(l.groupView.Members.Voters, node) &&
 			l.groupView.living(node) && l.groupView.close(node, lag)
 	}
 	all := slices.Concat(l.want.Voters, l.groupView.Members.Voters)
-	for _, node := range append(without(all, failed), failed...) {
+	all = append(without(all, failed), failed...)
+	slices.SortStableFunc(all, func(a, b string) int { return rank(l.groupView.Alive[a].Unfit) - rank(l.groupView.Alive[b].Unfit) })
+	for _, node := range all {
 		if able(node) {
 			return node
 		}

@@ -12,7 +12,11 @@ type Liveness struct {
 	// Since is when the node was first seen in this state, by this node's own clock. A
 	// suspect node counts as alive.
 	Since time.Time
+	// Unfit is set if the node should not be given the leadership of a group. It keeps its replicas and votes.
+	Unfit bool
 }
+
+func (l Liveness) mayLead() bool { return l.State == Alive && !l.Unfit }
 
 // alive is the liveness of all nodes by name. Nodes that are missing were never seen:
 // they are dead since an unknown time.

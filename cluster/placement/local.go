@@ -225,11 +225,11 @@ func (p *Placement) report(ctx context.Context, g Group, prove bool) (s GroupSta
 	return s, err
 }
 
-// announce updates this node's record after its addresses or its version have changed.
+// announce updates this node's record after its addresses, its version or its zone have changed.
 func (p *Placement) announce(ctx context.Context, v *View) error {
 	self := p.cfg.Self
 	n, known := v.Record(self.Name)
-	if !known || n.Standing == Removed || n.RPC == self.RPC && n.HTTP == self.HTTP && n.Version == self.Version {
+	if !known || n.Standing == Removed || n.isAnnouncedAs(self) {
 		return nil
 	}
 	self.JoinedAt, self.rest = n.JoinedAt, nil

@@ -13,7 +13,14 @@ import (
 
 // ownerRound takes the next step of each shard that this node leads.
 func (p *Placement) ownerRound(ctx context.Context) (time.Duration, error) {
-	if p.leaving.Load() || p.metaLeader() == "" {
+	if p.leaving.Load() {
+		return tick, nil
+	}
+	next := slowTick
+	if p.liveness()[p.cfg.Self.Name].Unfit && p.handOverAll(ctx, p.failedHandOvers) > 0 {
+		next = tick
+	}
+	if p.metaLeader() == "" {
 		return tick, nil // the records may be outdated
 	}
 	groups := p.led()
@@ -23,7 +30,6 @@ func (p *Placement) ownerRound(ctx context.Context) (time.Duration, error) {
 	}
 	groups = slices.DeleteFunc(groups, led.settled)
 	p.inquire(ctx, groups)
-	next := slowTick
 	if len(groups) > 0 {
 		next = tick
 	}
@@ -79,6 +85,9 @@ func (p *Placement) led() []led {
 		}
 		if l, ok := p.groupView(s.ID, live); ok {
 			l.want = s.want()
+			if live[s.Owner].Unfit {
+				l.want.Owner = ""
+			}
 			list = append(list, l)
 		}
 	}

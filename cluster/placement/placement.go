@@ -27,6 +27,8 @@ type Config struct {
 	Gossip Gossip
 	Peers  Peers
 	Local  Local
+	// Unfit reports whether a node should not lead. It must not block, and may be nil. See [Placement.FitnessChanged].
+	Unfit  func(node string) bool
 	Logger *slog.Logger
 	Options
 }
@@ -43,6 +45,8 @@ type Placement struct {
 	leaving atomic.Bool
 
 	local, owner, lead, features *loop
+	// failedHandOvers belongs to the loop owner.
+	failedHandOvers failures
 
 	ctx    context.Context // ends with Close
 	cancel context.CancelFunc
@@ -80,7 +84,7 @@ func Open(c Config) (*Placement, error) {
 		return nil, errors.New("placement: no function to place shards or no key given")
 	}
 	c.Options = c.Options.withDefaults()
-	p := &Placement{cfg: c, log: c.Logger}
+	p := &Placement{cfg: c, log: c.Logger, failedHandOvers: failures{}}
 	var err error
 	if p.follow, err = newFollower(c.KV, c.Logger); err != nil {
 		return nil, fmt.Errorf("placement: %w", err)
@@ -147,6 +151,10 @@ func (p *Placement) look() {
 		before = *a
 	}
 	now := look(p.cfg.Self.Name, p.View(), p.cfg.Gossip.Members(), before, time.Now())
+	for name, l := range now {
+		l.Unfit = p.isUnfit(name)
+		now[name] = l
+	}
 	p.alive.Store(&now)
 }
 

@@ -10,7 +10,7 @@ import (
 // Options are the rules of placement. Zero values mean the defaults.
 type Options struct {
 	// Place proposes the best place for shards: see ring.Place. It is required.
-	Place func(shards, replicas int, members []string, before [][]string) [][]string
+	Place func(shards, replicas int, members []string, zones map[string]string, before [][]string) [][]string
 	// Replicas is how many nodes hold a shard, if there are enough nodes. Default 3.
 	Replicas int
 	// Expect is how many nodes must be registered before shards are placed for the
@@ -171,7 +171,7 @@ func (p *planner) place() [][]string {
 			before[id] = s.Replicas
 		}
 	}
-	return p.Place(p.Shards, p.Replicas, members, before)
+	return p.Place(p.Shards, p.Replicas, members, p.View.zones(), before)
 }
 
 // first places shards that have no record. These are all shards, unless a leader died
@@ -234,7 +234,7 @@ func (p *planner) steps() []Change {
 // moving reports whether a group does not match its record yet.
 func (p *planner) moving(s *Shard, g GroupStatus) bool {
 	return !sameSet(s.Replicas, g.Members.Voters) || len(g.Members.Learners) > 0 ||
-		g.Leader != s.Owner && p.Alive[s.Owner].State == Alive
+		g.Leader != s.Owner && p.Alive[s.Owner].mayLead()
 }
 
 // sound reports whether a shard has all its replicas, and none of them is lost or
@@ -268,13 +268,6 @@ func (p *planner) next(now, target []string) []string {
 	if len(target) == 0 {
 		return nil
 	}
-	var in string
-	for _, name := range without(target, now) {
-		if p.living(name) {
-			in = name
-			break
-		}
-	}
 	// Replicas to remove, the worst first: dead ones, leaving ones, then the least
 	// preferred.
 	surplus := without(now, target)
@@ -287,6 +280,7 @@ func (p *planner) next(now, target []string) []string {
 		// returns soon, or is replaced after RebuildAfter.
 		surplus = nil
 	}
+	in := p.newcomer(without(target, now), surplus)
 	next := now
 	switch {
 	case in != "" && len(now) < len(target):
@@ -305,6 +299,21 @@ func (p *planner) next(now, target []string) []string {
 		return nil
 	}
 	return append([]string{owner}, without(ordered, []string{owner})...)
+}
+
+// newcomer returns the living node that a shard gets next, or "". It prefers the zone of the replica that goes, so that
+// the shard is not concentrated in a zone between two steps.
+func (p *planner) newcomer(missing, surplus []string) string {
+	missing = slices.DeleteFunc(missing, func(name string) bool { return !p.living(name) })
+	if len(missing) == 0 {
+		return ""
+	}
+	for _, name := range missing {
+		if len(surplus) > 0 && p.View.zoneOf(name) == p.View.zoneOf(surplus[0]) {
+			return name
+		}
+	}
+	return missing[0]
 }
 
 // owner returns the node that should own a shard. Replicas are in order of preference:
@@ -337,7 +346,7 @@ const maxVoters = 5
 // nodes. Voters stay as long as they are alive and active. With three nodes or more,
 // their number is odd. A voter that leaves or has been dead for o.RebuildAfter is
 // replaced if another node is available. Otherwise it stays while the group would be
-// too small without it.
+// too small without it. No zone has half of the voters, if that can be avoided.
 func MetaMembers(s Situation, now Members, o Options) Want {
 	p := planner{Situation: s, Options: o}
 	var eligible, gone, leaving []string
@@ -363,6 +372,7 @@ func MetaMembers(s Situation, now Members, o Options) Want {
 			voters = append(voters, name)
 		}
 	}
+	voters = p.spread(voters, eligible)
 	full := 3
 	if len(eligible)+len(gone) >= maxVoters && len(leaving) == 0 { // leaving nodes would have to wait for the dead ones
 		full = maxVoters

@@ -22,8 +22,8 @@ func situation(nodes []Node, live alive, replicas ...string) Situation {
 }
 
 // always returns a function that places shards on the given targets.
-func always(targets ...string) func(int, int, []string, [][]string) [][]string {
-	return func(shards, _ int, _ []string, _ [][]string) [][]string {
+func always(targets ...string) func(int, int, []string, map[string]string, [][]string) [][]string {
+	return func(shards, _ int, _ []string, _ map[string]string, _ [][]string) [][]string {
 		lists := make([][]string, shards)
 		for i := range lists {
 			lists[i] = list(targets[i%len(targets)])

@@ -81,6 +81,10 @@ type Node struct {
 	RPC     string `json:"rpc"`
 	HTTP    string `json:"http"`
 	Version string `json:"version"`
+	// Zone is the node's availability zone; empty: it names none.
+	Zone string `json:"zone,omitempty"`
+	// Drained is set while an operator keeps the node out of service.
+	Drained bool `json:"drained,omitempty"`
 	// Features is zero if no node has seen this one run since the cluster began to record them.
 	Features Features `json:"features,omitzero"`
 	// Highest are the Features with the highest level that the node had before the present ones.
@@ -145,6 +149,11 @@ func decode(key string, value []byte, record any) (rest, error) {
 	return all, nil
 }
 
+// isAnnouncedAs reports whether a record has what a node says about itself.
+func (n Node) isAnnouncedAs(self Node) bool {
+	return n.RPC == self.RPC && n.HTTP == self.HTTP && n.Version == self.Version && n.Zone == self.Zone
+}
+
 func nodeKey(name string) string { return prefixNode + name }
 
 func shardKey(id uint16) string { return prefixShard + strconv.Itoa(int(id)) }
@@ -155,6 +164,8 @@ func (s Shard) encode() ([]byte, error) { return encode(s, s.rest) }
 func decodeNode(key string, value []byte, rev uint64) (n Node, err error) {
 	n.rest, err = decode(key, value, &n)
 	n.rev = rev
+	delete(n.rest, "zone") // Otherwise these fields would return when they are cleared.
+	delete(n.rest, "drained")
 	if err == nil && nodeKey(n.Name) != key {
 		err = fmt.Errorf("record %q is of node %q", key, n.Name)
 	}

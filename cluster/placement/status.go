@@ -16,6 +16,8 @@ const (
 type Status struct {
 	Nodes  []NodeStatus  // by name
 	Shards []ShardStatus // by number
+	// CriticalZones has, for each zone, the groups that have no majority without it.
+	CriticalZones map[string][]uint16
 }
 
 // NodeStatus is a node in a Status.
@@ -23,8 +25,10 @@ type NodeStatus struct {
 	Name, RPC, HTTP, Version string
 	// State is alive, suspect, dead, joining (alive, and holds nothing yet) or
 	// leaving.
-	State string
-	Owned int // shards that the node leads
+	State   string
+	Owned   int // shards that the node leads
+	Zone    string
+	Drained bool
 }
 
 // ShardStatus is a shard in a Status.
@@ -56,7 +60,9 @@ func (p *Placement) Status(ctx context.Context) Status {
 			holds[r] = true
 		}
 		st.Shards = append(st.Shards, s)
+		st.noteZones(v, id, s.Replicas)
 	}
+	st.noteZones(v, MetaGroup, groups[MetaGroup].Members.Voters)
 	seen := map[string]Member{}
 	names := map[string]bool{}
 	for _, m := range p.cfg.Gossip.Members() {
@@ -73,6 +79,15 @@ func (p *Placement) Status(ctx context.Context) Status {
 		}
 	}
 	return st
+}
+
+func (st *Status) noteZones(v *View, group uint16, voters []string) {
+	for _, zone := range v.criticalZones(voters) {
+		if st.CriticalZones == nil {
+			st.CriticalZones = map[string][]uint16{}
+		}
+		st.CriticalZones[zone] = append(st.CriticalZones[zone], group)
+	}
 }
 
 // behind compares the replicas of a group with its leader.
@@ -103,7 +118,7 @@ func (p *Placement) Moving() int {
 
 func (p *Placement) nodeStatus(v *View, name string, live alive, m Member, owned int, holds bool) NodeStatus {
 	n, known := v.Record(name)
-	st := NodeStatus{Name: name, RPC: n.RPC, HTTP: n.HTTP, Version: n.Version, State: live[name].State.String(), Owned: owned}
+	st := NodeStatus{Name: name, RPC: n.RPC, HTTP: n.HTTP, Version: n.Version, State: live[name].State.String(), Owned: owned, Zone: n.Zone, Drained: n.Drained}
 	switch {
 	case !known:
 		st.RPC, st.HTTP, st.State = m.RPC, m.HTTP, stateJoining

@@ -134,7 +134,7 @@ func add(w Want, s GroupView, _ uint64) (string, Kind) {
 // everything else is done, it moves it to any voter that stays.
 func handOver(w Want, s GroupView, lag uint64) (string, Kind) {
 	able := func(node string) bool {
-		return node != s.Self && slices.Contains(s.Members.Voters, node) && s.living(node) && s.close(node, lag)
+		return node != s.Self && slices.Contains(s.Members.Voters, node) && s.Alive[node].mayLead() && s.close(node, lag)
 	}
 	if w.Owner != "" && w.Owner != s.Self && able(w.Owner) {
 		return w.Owner, Transfer

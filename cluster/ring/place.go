@@ -21,12 +21,19 @@ import (
 // repeated members count once. If shards or replicas is out of bounds, 0 to [MaxShards]
 // and 1 or more, the nearest bound is used. The caller owns the lists.
 //
+// zones has the zone of each member that names one. No list has more members of one zone than it must. That comes
+// before an even load, which is then only as even as the zones allow.
+//
 // DESIGN.md in this folder explains the algorithm and its cost.
-func Place(shards, replicas int, members []string, before [][]string) [][]string {
+func Place(shards, replicas int, members []string, zones map[string]string, before [][]string) [][]string {
 	p := newPlacement(min(max(shards, 0), MaxShards), replicas, members)
+	p.zones = newZones(p.names, zones, p.size)
 	p.keep(before)
 	p.fill()
 	p.level()
+	for moved := len(zones) > 0; moved; moved = p.level() { // Zones can keep level from reaching the first shares.
+		p.fair = p.shares(len(p.lists) * p.size)
+	}
 	p.elect(before)
 	return p.named()
 }
@@ -38,7 +45,8 @@ type placement struct {
 	lists [][]int  // of each shard; what it had before first, in that order
 	size  int      // of a list that is complete
 	held  []int    // replicas of each member
-	fair  []int    // what held should be: the floor or ceiling of an equal share
+	fair  []int    // what held should be: the floor or ceiling of an equal share, as far as the zones allow
+	zones zones
 }
 
 func newPlacement(shards, replicas int, members []string) *placement {
@@ -72,7 +80,7 @@ func (p *placement) keep(before [][]string) {
 	}
 	for shard, list := range before[:min(len(before), len(p.lists))] {
 		for _, name := range list {
-			if m, ok := index[name]; ok && !slices.Contains(p.lists[shard], m) {
+			if m, ok := index[name]; ok && p.zones.admit(p.lists[shard], m) {
 				p.add(shard, m)
 			}
 		}
@@ -87,8 +95,8 @@ func (p *placement) keep(before [][]string) {
 	p.fair = p.shares(len(p.lists) * p.size)
 }
 
-// shares divides a total equally. The remainder goes to the members that hold most, one
-// each, because they then give up least.
+// shares divides a total equally, but gives no zone more than it may hold. The remainder goes to the members that
+// hold most, one each, because they then give up least.
 func (p *placement) shares(total int) []int {
 	n := len(p.names)
 	fair, order := make([]int, n), make([]int, n)
@@ -98,10 +106,16 @@ func (p *placement) shares(total int) []int {
 	slices.SortFunc(order, func(a, b int) int {
 		return cmp.Or(cmp.Compare(p.held[b], p.held[a]), cmp.Compare(p.seeds[a], p.seeds[b]), cmp.Compare(a, b))
 	})
-	for rank, m := range order {
-		fair[m] = total / n
-		if rank < total%n {
-			fair[m]++
+	inZone := make([]int, n)
+	for total > 0 {
+		for _, m := range order {
+			zone := p.zones.of[m]
+			hasRoom := fair[m] < len(p.lists) && inZone[zone] < len(p.lists)*p.zones.limit
+			if total > 0 && hasRoom {
+				fair[m]++
+				inZone[zone]++
+				total--
+			}
 		}
 	}
 	return fair
@@ -113,8 +127,7 @@ func (p *placement) shares(total int) []int {
 func (p *placement) fill() {
 	candidates := make([]int, 0, len(p.names))
 	for shard := range p.lists {
-		missing := p.size - len(p.lists[shard])
-		if missing == 0 {
+		if len(p.lists[shard]) == p.size {
 			continue
 		}
 		candidates = candidates[:0]
@@ -132,20 +145,22 @@ func (p *placement) fill() {
 			}
 			return cmp.Or(cmp.Compare(p.score(shard, b), p.score(shard, a)), cmp.Compare(a, b))
 		})
-		for _, m := range candidates[:missing] {
-			p.add(shard, m)
+		for _, m := range candidates {
+			if len(p.lists[shard]) < p.size && p.zones.admit(p.lists[shard], m) {
+				p.add(shard, m)
+			}
 		}
 	}
 }
 
 // level moves replicas from members with too many to members with too few. Each of
-// these takes the shards for which it has the highest scores.
+// these takes the shards for which it has the highest scores. level reports whether it has moved any.
 //
-// It always succeeds. The lists are complete, so while one member has too few replicas,
+// Without zones, one call is enough. The lists are complete, so while one member has too few replicas,
 // another one has too many. The latter holds more replicas, so it holds a shard that
 // the former does not. One pass over the shards is enough: a shard without a surplus
 // replica never gets one later, because surpluses only shrink.
-func (p *placement) level() {
+func (p *placement) level() (moved bool) {
 	order := make([]int, len(p.lists))
 	for m := range p.names {
 		if !p.short(m) {
@@ -161,20 +176,22 @@ func (p *placement) level() {
 			if !p.short(m) {
 				break
 			}
-			if from := p.giver(shard); from >= 0 && !slices.Contains(p.lists[shard], m) {
+			if from := p.giver(shard, m); from >= 0 {
 				p.remove(shard, from)
 				p.add(shard, m)
+				moved = true
 			}
 		}
 	}
+	return moved
 }
 
-// giver returns the last member on a shard's list that holds more than its share, or
+// giver returns the last member on a shard's list that holds more than its share and that taker can replace, or
 // -1. The last one is the least preferred: often fill has just added it, which costs
 // nothing to undo. It is the owner only if no other member has a surplus.
-func (p *placement) giver(shard int) int {
+func (p *placement) giver(shard, taker int) int {
 	for _, m := range slices.Backward(p.lists[shard]) {
-		if p.held[m] > p.fair[m] {
+		if p.held[m] > p.fair[m] && p.zones.allowSwap(p.lists[shard], m, taker) {
 			return m
 		}
 	}

@@ -91,7 +91,7 @@ func TestPlacementIsLevelAndWhole(t *testing.T) {
 	for _, shards := range []int{0, 1, 2, 7, 32, 128, 1000} {
 		for _, replicas := range []int{1, 2, 3, 5} {
 			for _, n := range []int{0, 1, 2, 3, 4, 5, 7, 12, 40} {
-				got := Place(shards, replicas, nodes(n), nil)
+				got := Place(shards, replicas, nodes(n), nil, nil)
 				if p := problem(shards, replicas, nodes(n), got); p != "" {
 					t.Errorf("%d shards, %d replicas, %d members: %s", shards, replicas, n, p)
 				}
@@ -102,11 +102,11 @@ func TestPlacementIsLevelAndWhole(t *testing.T) {
 
 func TestPlacementDoesNotDependOnTheOrderOfMembers(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
-	members, before := nodes(9), Place(64, 3, nodes(7), nil)
-	want := Place(64, 3, members, before)
+	members, before := nodes(9), Place(64, 3, nodes(7), nil, nil)
+	want := Place(64, 3, members, nil, before)
 	for range 20 {
 		r.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
-		if got := Place(64, 3, append(members, members[:3]...), before); !reflect.DeepEqual(got, want) {
+		if got := Place(64, 3, append(members, members[:3]...), nil, before); !reflect.DeepEqual(got, want) {
 			t.Fatalf("with %v:\n%v, want\n%v", members, got, want)
 		}
 	}
@@ -115,12 +115,12 @@ func TestPlacementDoesNotDependOnTheOrderOfMembers(t *testing.T) {
 // TestPlacementIsTheSameInEveryVersion pins some values: nodes of two versions
 // that take turns in placing must not move shards to and fro.
 func TestPlacementIsTheSameInEveryVersion(t *testing.T) {
-	got := Place(4, 2, []string{"n1", "n2", "n3"}, nil)
+	got := Place(4, 2, []string{"n1", "n2", "n3"}, nil, nil)
 	want := [][]string{{"n2", "n1"}, {"n1", "n3"}, {"n3", "n2"}, {"n2", "n3"}}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("new: %v, want %v", got, want)
 	}
-	got = Place(4, 2, []string{"n1", "n2", "n3", "n4"}, got)
+	got = Place(4, 2, []string{"n1", "n2", "n3", "n4"}, nil, got)
 	want = [][]string{{"n2", "n1"}, {"n1", "n4"}, {"n3", "n2"}, {"n4", "n3"}}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("with one more: %v, want %v", got, want)
@@ -129,8 +129,8 @@ func TestPlacementIsTheSameInEveryVersion(t *testing.T) {
 
 func TestPlacingAgainChangesNothing(t *testing.T) {
 	for n := range 12 {
-		once := Place(100, 3, nodes(n), nil)
-		if again := Place(100, 3, nodes(n), once); !reflect.DeepEqual(again, once) {
+		once := Place(100, 3, nodes(n), nil, nil)
+		if again := Place(100, 3, nodes(n), nil, once); !reflect.DeepEqual(again, once) {
 			t.Errorf("%d members: %v, before %v", n, again, once)
 		}
 	}
@@ -141,8 +141,8 @@ func TestPlacingAgainChangesNothing(t *testing.T) {
 func TestJoinMovesTheNewMembersShareOnly(t *testing.T) {
 	const shards, replicas = 256, 3
 	for n := replicas; n < 20; n++ {
-		before := Place(shards, replicas, nodes(n), nil)
-		after := Place(shards, replicas, nodes(n+1), before)
+		before := Place(shards, replicas, nodes(n), nil, nil)
+		after := Place(shards, replicas, nodes(n+1), nil, before)
 		share := shards * replicas / (n + 1)
 		if got := moved(before, after); got < share || got > share+share/20+2 {
 			t.Errorf("the %dth member moves %d replicas, want about %d", n+1, got, share)
@@ -163,14 +163,14 @@ func TestJoinMovesTheNewMembersShareOnly(t *testing.T) {
 func TestLeaveMovesWhatTheLeaverHeldOnly(t *testing.T) {
 	const shards, replicas = 256, 3
 	for n := replicas + 2; n < 20; n++ {
-		before := Place(shards, replicas, nodes(n), nil)
+		before := Place(shards, replicas, nodes(n), nil, nil)
 		held := 0
 		for _, list := range before {
 			if slices.Contains(list, "n1") {
 				held++
 			}
 		}
-		after := Place(shards, replicas, nodes(n)[1:], before)
+		after := Place(shards, replicas, nodes(n)[1:], nil, before)
 		if p := problem(shards, replicas, nodes(n)[1:], after); p != "" {
 			t.Errorf("%d members: %s", n, p)
 		}
@@ -196,12 +196,12 @@ func TestLeaveMovesWhatTheLeaverHeldOnly(t *testing.T) {
 // lowering it copies only what an even load needs.
 func TestReplicasCanBeMoreOrFewer(t *testing.T) {
 	const shards = 96
-	three := Place(shards, 3, nodes(6), nil)
-	five := Place(shards, 5, nodes(6), three)
+	three := Place(shards, 3, nodes(6), nil, nil)
+	five := Place(shards, 5, nodes(6), nil, three)
 	if got := moved(three, five); got > 2*shards+10 {
 		t.Errorf("3 to 5 replicas moves %d, want about %d", got, 2*shards)
 	}
-	if got := moved(five, Place(shards, 3, nodes(6), five)); got > 5 {
+	if got := moved(five, Place(shards, 3, nodes(6), nil, five)); got > 5 {
 		t.Errorf("5 to 3 replicas moves %d, want about none", got)
 	}
 }
@@ -225,7 +225,7 @@ func TestMovesAreNearTheMinimum(t *testing.T) {
 				}
 			}
 			members = slices.Compact(slices.Sorted(slices.Values(members)))
-			after := Place(shards, replicas, members, before)
+			after := Place(shards, replicas, members, nil, before)
 			if p := problem(shards, replicas, members, after); p != "" {
 				t.Fatalf("seed %d, step %d: %s", seed, step, p)
 			}
@@ -273,7 +273,7 @@ func TestAnyPlacementBeforeIsTaken(t *testing.T) {
 		{{""}, {"\x00"}},
 	} {
 		given := fmt.Sprint(before)
-		if p := problem(16, 3, nodes(4), Place(16, 3, nodes(4), before)); p != "" {
+		if p := problem(16, 3, nodes(4), Place(16, 3, nodes(4), nil, before)); p != "" {
 			t.Errorf("after %v: %s", before, p)
 		}
 		if fmt.Sprint(before) != given {
@@ -298,24 +298,24 @@ func FuzzPlaceKeepsItsPromises(f *testing.F) {
 		if shards > 2000 && n > 3 {
 			shards %= 2000
 		}
-		got := Place(shards, replicas, members, before)
+		got := Place(shards, replicas, members, nil, before)
 		if p := problem(min(max(shards, 0), MaxShards), replicas, members, got); p != "" {
 			t.Error(p)
 		}
-		if again := Place(shards, replicas, members, got); !reflect.DeepEqual(again, got) {
+		if again := Place(shards, replicas, members, nil, got); !reflect.DeepEqual(again, got) {
 			t.Errorf("placed again: %v, before %v", again, got)
 		}
 	})
 }
 
 func BenchmarkPlace(b *testing.B) {
-	before := Place(1024, 3, nodes(49), nil)
+	before := Place(1024, 3, nodes(49), nil, nil)
 	for name, was := range map[string][][]string{"new": nil, "join": before} {
 		b.Run(name, func(b *testing.B) {
 			members := nodes(50)
 			b.ReportAllocs()
 			for b.Loop() {
-				Place(1024, 3, members, was)
+				Place(1024, 3, members, nil, was)
 			}
 		})
 	}

@@ -92,6 +92,7 @@ type request[T any] struct {
 	idempotent bool
 	// impatient requests return as soon as the owner cannot be reached.
 	impatient bool
+	begun     time.Time // of the first call of ask
 	do        func(ctx context.Context, node string) (T, error)
 }
 
@@ -101,7 +102,10 @@ func ask[T any](ctx context.Context, r *Router, q *request[T]) (v T, err error) 
 	r.asking.Add(1)
 	defer r.asking.Add(-1)
 	s := search{r: r, shard: q.shard}
-	failures, detours, tries, begun := 0, 0, 0, time.Now()
+	failures, detours, tries := 0, 0, 0
+	if q.begun.IsZero() {
+		q.begun = time.Now()
+	}
 	for {
 		at := s.next()
 		if s.anew { // the new owner does not pay for the old one's failures
@@ -127,7 +131,7 @@ func ask[T any](ctx context.Context, r *Router, q *request[T]) (v T, err error) 
 			return v, &unreached{&model.Unavailable{Err: model.ErrUnknownOutcome, Reason: "the connection to the owner broke, or its answer took too long", RetryAfter: time.Second}}
 		case next == final, failures > maxFailed:
 			return v, err
-		case ctx.Err() != nil, at.node == "" && time.Since(begun) >= isolatedWait && r.cfg.Isolated():
+		case ctx.Err() != nil, at.node == "" && time.Since(q.begun) >= isolatedWait && r.cfg.Isolated():
 			return v, &unreached{err}
 		}
 		better := false

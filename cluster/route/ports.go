@@ -13,7 +13,6 @@ import (
 type Local interface {
 	rpc.Owned
 
-	ReplicaAccount(ctx context.Context, ref model.Ref) (model.AccountView, error)
 	ReplicaHistory(ctx context.Context, ref model.Ref, below uint64, limit int) (model.History, error)
 }
 

@@ -32,6 +32,8 @@ type node struct {
 	act func(ctx context.Context, what string) error
 	// copy: its replica has the shard and a valid token.
 	copy bool
+	// isLocal: it is the router's own node, whose replica has the account unless missing is set.
+	isLocal bool
 	// silent: its replica never answers a request for a token.
 	silent bool
 	// missing: its replica does not know the account.
@@ -191,6 +193,9 @@ func (n *node) ReplicaToken(ctx context.Context, _ model.Ref, _ time.Duration) (
 	return model.Token{Generation: 6, Replica: true}, nil
 }
 func (n *node) ReplicaAccount(context.Context, model.Ref) (model.AccountView, error) {
+	if n.down != nil || !n.copy && !n.isLocal {
+		return model.AccountView{}, cmp.Or(n.down, model.ErrNotOwner)
+	}
 	if n.missing {
 		return model.AccountView{}, model.ErrNotFound
 	}
@@ -258,7 +263,7 @@ type rig struct {
 }
 
 func newRig() *rig {
-	r := &rig{n1: &node{}, n2: &node{}, n3: &node{}, leader: "n2", term: 5}
+	r := &rig{n1: &node{isLocal: true}, n2: &node{}, n3: &node{}, leader: "n2", term: 5}
 	r.peers = &peers{nodes: map[string]*node{"n1": r.n1, "n2": r.n2, "n3": r.n3}, down: map[string]error{}}
 	r.Router = route.New(route.Config{
 		Self: "n1", Shards: 4, ShardOf: func(model.Ref) int { return 1 }, Local: r.n1, Peers: r.peers,
@@ -498,6 +503,20 @@ func TestRequestsDoNotCircle(t *testing.T) {
 		}
 		if n := r.n1.total() + r.n2.total() + r.n3.total(); n > 60 {
 			t.Errorf("%d requests in 3 s", n)
+		}
+	})
+}
+
+func TestANodeWithoutAReplicaReadsAnAccountFromAnothers(t *testing.T) {
+	inRig(t, func(t *testing.T, r *rig) {
+		r.down("n2", true)
+		r.n3.copy = true
+		if a, err := r.Account(t.Context(), crm); err != nil || !a.Replica {
+			t.Errorf("%+v, %v", a, err)
+		}
+		r.n3.missing = true // A replica may lag, so it does not prove that.
+		if _, err := r.Account(t.Context(), crm); !errors.Is(err, model.ErrNoQuorum) {
+			t.Errorf("an account that the replica lacks: %v", err)
 		}
 	})
 }

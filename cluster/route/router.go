@@ -41,6 +41,8 @@ type Config struct {
 	CheckAccount func(before, after *model.Account) error
 	// IsOlder reports whether a node runs an earlier version than this one; nil: none does.
 	IsOlder func(node string) bool
+	// IsDead reports whether a node is known to be dead; nil: none is.
+	IsDead func(node string) bool
 	// IsClosing reports whether a tenant is being deleted; nil: none is. The owner of an account
 	// may not know that yet.
 	IsClosing func(tenant string) bool
@@ -104,6 +106,9 @@ func New(c Config) *Router {
 	}
 	if c.CheckAccount == nil {
 		c.CheckAccount = func(_, _ *model.Account) error { return nil }
+	}
+	if c.IsDead == nil {
+		c.IsDead = func(string) bool { return false }
 	}
 	if c.IsOlder == nil {
 		c.IsOlder = func(string) bool { return false }
@@ -405,7 +410,7 @@ func change[T any](ctx context.Context, r *Router, q *request[T]) (T, error) {
 // Account returns the record as the owner has it, so that callers read their own
 // writes. Under a read lease, this node's replica has that record too. If the owner does not
 // answer within Config.Reach, it returns the record of
-// this node's replica. Records of other nodes have no sealed values and no claim.
+// a replica. Records of other nodes have no sealed values and no claim.
 func (r *Router) Account(ctx context.Context, ref model.Ref) (model.AccountView, error) {
 	shard := r.cfg.ShardOf(ref)
 	if r.mayHoldLease(shard) {
@@ -418,18 +423,27 @@ func (r *Router) Account(ctx context.Context, ref model.Ref) (model.AccountView,
 		do: func(ctx context.Context, node string) (model.AccountView, error) {
 			return r.at(node).Account(ctx, ref)
 		},
-	}, func(ctx context.Context) (model.AccountView, error) { return r.cfg.Local.ReplicaAccount(ctx, ref) })
+	}, func(ctx context.Context) (model.AccountView, bool) {
+		return fromReplica(ctx, r, shard, func(ctx context.Context, o rpc.Owned) (model.AccountView, error) {
+			return o.ReplicaAccount(ctx, ref)
+		})
+	})
 }
 
-// History returns a page of history as the owner has it, or else as in [Router.Account].
+// History returns a page of history as the owner has it, or else as this node's replica has it.
 func (r *Router) History(ctx context.Context, ref model.Ref, below uint64, limit int) (model.History, error) {
+	shard := r.cfg.ShardOf(ref)
 	return read(ctx, r, &request[model.History]{
-		shard: r.cfg.ShardOf(ref), idempotent: true,
+		shard: shard, idempotent: true,
 		do: func(ctx context.Context, node string) (model.History, error) {
 			return r.at(node).History(ctx, ref, below, limit)
 		},
-	}, func(ctx context.Context) (model.History, error) {
-		return r.cfg.Local.ReplicaHistory(ctx, ref, below, limit)
+	}, func(ctx context.Context) (model.History, bool) {
+		if !r.cfg.LocalReplica(shard) {
+			return model.History{}, false
+		}
+		h, err := r.cfg.Local.ReplicaHistory(ctx, ref, below, limit)
+		return h, err == nil
 	})
 }
 
@@ -440,22 +454,44 @@ func reach[T any](ctx context.Context, r *Router, q *request[T]) (T, error) {
 	return ask(ctx, r, q)
 }
 
-// read asks the owner, then this node's replica, then waits for the owner. A replica
+// read asks the owner, then a replica, then waits for the owner. A replica
 // may lag, so it cannot prove that an account does not exist.
-func read[T any](ctx context.Context, r *Router, q *request[T], replica func(context.Context) (T, error)) (T, error) {
+func read[T any](ctx context.Context, r *Router, q *request[T], replica func(context.Context) (v T, found bool)) (T, error) {
 	ctx, cancel := r.bounded(ctx)
 	defer cancel()
-	if r.cfg.LocalReplica(q.shard) {
-		v, err := reach(ctx, r, q)
-		if !isUnreached(err) || ctx.Err() != nil {
-			return v, r.forCallers(err)
+	v, err := reach(ctx, r, q)
+	if !isUnreached(err) || ctx.Err() != nil {
+		return v, r.forCallers(err)
+	}
+	if v, found := replica(ctx); found {
+		return v, nil
+	}
+	v, err = ask(ctx, r, q)
+	return v, r.forCallers(err)
+}
+
+// fromReplica asks the replicas of a shard one after the other, this node's own first, until one has an answer.
+func fromReplica[T any](ctx context.Context, r *Router, shard int, get func(context.Context, rpc.Owned) (T, error)) (v T, found bool) {
+	nodes := r.cfg.Replicas(shard)
+	if leader, _ := r.cfg.Leader(shard); leader != "" {
+		nodes = append(without(nodes, leader), leader) // last: it did not answer just now
+	}
+	nodes = r.livingFirst(without(nodes, r.cfg.Self))
+	if r.cfg.LocalReplica(shard) {
+		nodes = slices.Insert(nodes, 0, r.cfg.Self)
+	}
+	for _, node := range nodes {
+		if node != r.cfg.Self && ctx.Err() != nil {
+			break
 		}
-		if v, err = replica(ctx); !errors.Is(err, model.ErrNotFound) {
-			return v, err
+		ctx, cancel := r.within(ctx)
+		answer, err := get(ctx, r.at(node))
+		cancel()
+		if err == nil {
+			return answer, true
 		}
 	}
-	v, err := ask(ctx, r, q)
-	return v, r.forCallers(err)
+	return v, false
 }
 
 // Accounts returns a page of the accounts of all shards, in order of tenant and id.

@@ -3,6 +3,7 @@ package route
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/cluster/rpc"
@@ -45,7 +46,7 @@ func (s *search) choose(node string, term uint64) target {
 	case node == "" || term > 0:
 		return target{node, term}
 	}
-	if l := s.r.learned[s.shard].Load(); l != nil && s.turn == 0 {
+	if l := s.r.learned[s.shard].Load(); l != nil && s.turn == 0 && !s.r.cfg.IsDead(l.node) {
 		return *l
 	}
 	all := s.candidates(node)
@@ -53,9 +54,18 @@ func (s *search) choose(node string, term uint64) target {
 }
 
 // candidates returns the nodes that may know the owner. The first is the one that
-// should own the shard.
+// should own the shard, unless it is dead.
 func (s *search) candidates(owner string) []string {
-	return append([]string{owner}, without(without(s.r.cfg.Replicas(s.shard), owner), s.r.cfg.Self)...)
+	return s.r.livingFirst(append([]string{owner}, without(without(s.r.cfg.Replicas(s.shard), owner), s.r.cfg.Self)...))
+}
+
+// livingFirst moves dead nodes to the end of a list. A machine that is off refuses no connection, so asking it takes long.
+func (r *Router) livingFirst(nodes []string) []string {
+	if !slices.ContainsFunc(nodes, r.cfg.IsDead) {
+		return nodes
+	}
+	living := slices.DeleteFunc(slices.Clone(nodes), r.cfg.IsDead)
+	return append(living, slices.DeleteFunc(nodes, func(node string) bool { return !r.cfg.IsDead(node) })...)
 }
 
 // failed notes that a target did not help. It reports whether another node can be asked

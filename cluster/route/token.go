@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -103,30 +104,11 @@ func (r *Router) tokenRequest(shard int, ref model.Ref, minTTL time.Duration) *r
 	return &request[model.Token]{shard: shard, idempotent: true, impatient: !r.cfg.JustReturned(), do: do}
 }
 
-// replicaToken asks the replicas one after the other, this node's own first.
+// replicaToken returns a replica's token, which is marked.
 func (r *Router) replicaToken(ctx context.Context, shard int, ref model.Ref, minTTL time.Duration) (model.Token, bool) {
-	if r.cfg.LocalReplica(shard) {
-		if t, err := r.cfg.Local.ReplicaToken(ctx, ref, minTTL); err == nil {
-			return t, true
-		}
-	}
-	ask := func(node string) (model.Token, error) {
-		ctx, cancel := r.within(ctx)
-		defer cancel()
-		return r.at(node).ReplicaToken(ctx, ref, minTTL)
-	}
-	nodes := r.cfg.Replicas(shard)
-	if leader, _ := r.cfg.Leader(shard); leader != "" {
-		nodes = append(without(nodes, leader), leader) // last: it did not answer just now
-	}
-	for _, node := range nodes {
-		if node == r.cfg.Self || ctx.Err() != nil {
-			continue
-		}
-		if t, err := ask(node); err == nil {
-			t.Replica = true
-			return t, true
-		}
-	}
-	return model.Token{}, false
+	t, found := fromReplica(ctx, r, shard, func(ctx context.Context, o rpc.Owned) (model.Token, error) {
+		return o.ReplicaToken(ctx, ref, minTTL)
+	})
+	t.Replica = found
+	return t, found
 }

@@ -141,6 +141,10 @@ var kinds = map[reflect.Type]kind{
 			t, err := o.ReplicaToken(ctx, ref, duration(m.GetMinTtlMs()))
 			return tokenAnswer(m, t, err)
 		}),
+	reflect.TypeFor[*rpcpb.Request_ReplicaAccount](): account(owned, (*rpcpb.Request).GetReplicaAccount,
+		func(ctx context.Context, o Owned, ref model.Ref, _ *rpcpb.Ref) (*rpcpb.Response, error) {
+			return accountAnswer(o.ReplicaAccount(ctx, ref))
+		}),
 	reflect.TypeFor[*rpcpb.Request_Offer](): account(owned, (*rpcpb.Request).GetOffer,
 		func(ctx context.Context, o Owned, ref model.Ref, m *rpcpb.OfferRequest) (*rpcpb.Response, error) {
 			taken, err := o.Offer(ctx, ref, m.GetEntry())
@@ -215,8 +219,10 @@ var kinds = map[reflect.Type]kind{
 	reflect.TypeFor[*rpcpb.Request_RevokingUsers](): question(RevokingUsers, "erasure"),
 
 	reflect.TypeFor[*rpcpb.Request_OrganisationUsers](): question(OrganisationUsers, "exported"),
+	reflect.TypeFor[*rpcpb.Request_Fitness]():           question(Fitness, "fitness"),
 
 	reflect.TypeFor[*rpcpb.Request_LedShards](): {service: caller.ledShards, unmetered: true},
+	reflect.TypeFor[*rpcpb.Request_Forwarded](): {waits: true}, // The server unwraps it; see forward.go.
 }
 
 func answerShardPage(ctx context.Context, o Owned, m *rpcpb.ShardPageRequest) (*rpcpb.Response, error) {
@@ -349,6 +355,13 @@ func (n otherNode) HandBack(ctx context.Context, ref model.Ref) (model.AccountVi
 // sealed values and claim.
 func (n otherNode) Account(ctx context.Context, ref model.Ref) (model.AccountView, error) {
 	return ask(ctx, n, &rpcpb.Request{Kind: &rpcpb.Request_Account{Account: toRef(ref)}}, (*rpcpb.Response).GetAccount, fromAccount)
+}
+
+// ReplicaAccount implements Owned.
+func (n otherNode) ReplicaAccount(ctx context.Context, ref model.Ref) (model.AccountView, error) {
+	a, err := ask(ctx, n, &rpcpb.Request{Kind: &rpcpb.Request_ReplicaAccount{ReplicaAccount: toRef(ref)}}, (*rpcpb.Response).GetAccount, fromAccount)
+	a.Replica = err == nil
+	return a, err
 }
 
 // History implements model.AccountOperations.

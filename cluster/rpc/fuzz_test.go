@@ -28,6 +28,9 @@ func (nobody) NarrowToken(context.Context, model.Ref, model.NarrowRequest) (mode
 func (nobody) ReplicaToken(context.Context, model.Ref, time.Duration) (model.Token, error) {
 	return model.Token{}, nil
 }
+func (nobody) ReplicaAccount(context.Context, model.Ref) (model.AccountView, error) {
+	return model.AccountView{}, nil
+}
 func (nobody) Refresh(context.Context, model.Ref, *uint64) (model.AccountView, error) {
 	return model.AccountView{}, nil
 }

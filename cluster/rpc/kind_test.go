@@ -28,7 +28,7 @@ func TestEachKindOfRequestHasARow(t *testing.T) {
 			t.Errorf("add a row for %s to kinds, in calls.go", field.Name())
 			continue
 		}
-		if k.node == nil && k.service == nil {
+		if k.node == nil && k.service == nil && field.Name() != "forwarded" { // The server unwraps that one.
 			t.Errorf("nothing may send %s", field.Name())
 		}
 		if (k.ref != nil) != named || named && k.ref(req) != want {

@@ -117,8 +117,17 @@ func (p *Peers) close(which func(node string) bool) {
 	wg.Wait()
 }
 
-// ask sends a request to a node and returns its response.
+// ask sends a request to a node and returns its response, or the error in it.
 func (p *Peers) ask(ctx context.Context, node string, req *rpcpb.Request) (*rpcpb.Response, error) {
+	m, err := p.send(ctx, node, req)
+	if e := m.GetError(); e != nil {
+		return nil, decodeError(node, e)
+	}
+	return m, err
+}
+
+// send sends a request to a node and returns its response.
+func (p *Peers) send(ctx context.Context, node string, req *rpcpb.Request) (*rpcpb.Response, error) {
 	c := p.client(node)
 	if c == nil {
 		return nil, errPeersClosed
@@ -140,7 +149,6 @@ func (p *Peers) ask(ctx context.Context, node string, req *rpcpb.Request) (*rpcp
 	}
 	if e := m.GetError(); e != nil {
 		tracing.Fail(span, codeWord(e))
-		return nil, decodeError(node, e)
 	}
 	return m, nil
 }

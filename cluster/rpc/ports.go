@@ -30,8 +30,9 @@ type Owned interface {
 	// disconnected.
 	Users(ctx context.Context, shard int, integration string) (int, error)
 
-	// ReplicaToken and ShardAccounts read the node's copy, also if it does not own the
+	// ReplicaToken, ReplicaAccount and ShardAccounts read the node's copy, also if it does not own the
 	// shard.
+	ReplicaAccount(ctx context.Context, ref model.Ref) (model.AccountView, error)
 	ReplicaToken(ctx context.Context, ref model.Ref, minTTL time.Duration) (model.Token, error)
 	ShardAccounts(ctx context.Context, shard int, q model.Query) (model.Page, error)
 }

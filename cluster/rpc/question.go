@@ -33,6 +33,7 @@ const (
 	RevokingUsers Topic = "revoking_users"
 
 	OrganisationUsers Topic = "organisation_users"
+	Fitness           Topic = "fitness"
 )
 
 // Answerer answers the questions of other nodes about one topic. The group is 0 if the

@@ -59,9 +59,17 @@ func (s *syncBuffer) String() string {
 	return s.b.String()
 }
 
-func newRig(t testing.TB, role string, v rpc.Services) *rig {
+func newRig(t testing.TB, role string, v rpc.Services) *rig { return newRigBeside(t, role, v, nil) }
+
+// newRigBeside returns a rig whose server is set aside, and forwards through the given peers unless they are nil.
+func newRigBeside(t testing.TB, role string, v rpc.Services, others *rpc.Peers) *rig {
 	r := &rig{role: role, log: &syncBuffer{}}
+	var forwardTo func() []string
+	if others != nil {
+		forwardTo = func() []string { return []string{"n2"} }
+	}
 	r.server = rpc.NewServer(rpc.ServerConfig{
+		ForwardTo: forwardTo, Peers: others,
 		Node: "n2", Logger: slog.New(slog.NewTextHandler(r.log, nil)),
 		Identify: func(context.Context) (string, string, bool) { return r.role, "n1", r.role != "" },
 		Belongs:  func(context.Context, string) bool { return !r.foreign },
@@ -298,6 +306,10 @@ func (w *world) Account(_ context.Context, ref model.Ref) (model.AccountView, er
 		return model.AccountView{}, err
 	}
 	return w.find(ref)
+}
+
+func (w *world) ReplicaAccount(ctx context.Context, ref model.Ref) (model.AccountView, error) {
+	return w.Account(ctx, ref)
 }
 
 func (w *world) History(_ context.Context, ref model.Ref, below uint64, limit int) (model.History, error) {

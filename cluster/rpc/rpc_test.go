@@ -183,6 +183,7 @@ var topics = map[rpc.Topic][]any{
 	rpc.AuditAppend: {uint16(65535), `"which"`},
 	rpc.AuditRead:   {uint16(65535), `"which"`},
 	rpc.Health:      {uint16(0), "null"},
+	rpc.Fitness:     {uint16(0), `"which"`},
 }
 
 // equal compares values that may hold secrets.

@@ -33,7 +33,11 @@ type ServerConfig struct {
 	// Belongs reports whether the calling node belongs to the cluster of this one. Others may only
 	// ask to join, or to found a cluster. nil: all nodes belong to it.
 	Belongs func(ctx context.Context, node string) bool
-	Logger  *slog.Logger
+	// ForwardTo returns the nodes that answer services in place of this one, which reaches them through Peers. It is
+	// called for each request, and may be nil.
+	ForwardTo func() []string
+	Peers     *Peers
+	Logger    *slog.Logger
 	// Tracer makes the spans of requests that belong to a trace; nil: there are none.
 	Tracer trace.Tracer
 	// Options are passed to gRPC. They set the credentials that Identify reads.
@@ -94,11 +98,12 @@ func (s *Server) handle(ctx context.Context, req *rpcpb.Request) *rpcpb.Response
 	var err error
 	switch {
 	case ok && role == RoleNode:
-		if err = s.checkCluster(ctx, name, req); err == nil {
-			m, err = v.forNode(ctx, req)
-		}
+		m, err = s.forNode(ctx, v, name, req)
 	case ok && role == RoleClient:
-		m, err = s.forService(ctx, v, name, req)
+		var done bool
+		if m, done, err = s.forward(ctx, name, req); !done {
+			m, err = s.forService(ctx, v, name, req)
+		}
 	default:
 		err = &refusal{rpcpb.Code_CODE_UNAUTHENTICATED, "the certificate names neither a node nor a service"}
 	}
@@ -111,6 +116,17 @@ func (s *Server) handle(ctx context.Context, req *rpcpb.Request) *rpcpb.Response
 		s.cfg.Logger.Error("request of the actor RPC failed", "role", role, "peer", name, "err", err)
 	}
 	return &rpcpb.Response{Kind: &rpcpb.Response_Error{Error: e}}
+}
+
+// forNode answers another node, or the service whose request that node has forwarded.
+func (s *Server) forNode(ctx context.Context, v *Services, node string, req *rpcpb.Request) (*rpcpb.Response, error) {
+	if err := s.checkCluster(ctx, node, req); err != nil {
+		return nil, err
+	}
+	if f := req.GetForwarded(); f != nil {
+		return s.forService(ctx, v, f.GetService(), f.GetRequest())
+	}
+	return v.forNode(ctx, req)
 }
 
 // checkCluster refuses nodes of other clusters.

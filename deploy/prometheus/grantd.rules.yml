@@ -92,6 +92,33 @@ groups:
           summary: 'A node of grantd is away{{ with $labels.instance }}: {{ . }}{{ end }}'
           runbook: docs/monitoring.md#a-node-is-away
 
+      - alert: GrantdNodeUnfit
+        # The node itself has the cause. The finding is for a node that Prometheus does not reach.
+        expr: |
+          grantd_node_unfit{cause!="drained"} > 0
+          or (max(max_over_time(grantd_findings{check="unfit"}[1m])) > 0 unless on () grantd_node_unfit{cause!="drained"} > 0)
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: 'A node of grantd is unfit{{ with $labels.instance }}: {{ . }} ({{ $labels.cause }}){{ end }}'
+          runbook: docs/monitoring.md#a-node-is-unfit
+
+      - alert: GrantdNodeDrained
+        expr: max(max_over_time(grantd_findings{check="drained"}[5m])) > 0
+        for: 45m
+        labels: {severity: warning}
+        annotations:
+          summary: 'A node is still drained, which may keep an unfit node from being set aside'
+          runbook: docs/monitoring.md#a-node-is-drained
+
+      - alert: GrantdZoneHoldsMajority
+        expr: max(max_over_time(grantd_findings{check="zone"}[5m])) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The cluster would lose its quorum with one zone'
+          runbook: docs/monitoring.md#a-zone-holds-a-majority
+
       # Prometheus 3 stores the bucket as 300.0, and earlier versions as 300.
       - alert: GrantdRefreshesLate
         expr: |

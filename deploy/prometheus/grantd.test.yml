@@ -112,6 +112,11 @@ tests:
       - {series: 'grantd_findings{instance="a",check="credentials",integration="xero"}', values: '1x60'}
       - {series: 'grantd_findings{instance="a",check="ending",integration="xero"}', values: '1x60'}
       - {series: 'grantd_findings{instance="a",check="entry",integration="xero"}', values: '1x60'}
+      - {series: 'grantd_findings{instance="a",check="unfit"}', values: '1x60'}
+      - {series: 'grantd_node_unfit{instance="b",cause="disk"}', values: '1x60'}
+      - {series: 'grantd_node_unfit{instance="a",cause="drained"}', values: '1x60'}
+      - {series: 'grantd_findings{instance="a",check="drained"}', values: '1x60'}
+      - {series: 'grantd_findings{instance="a",check="zone"}', values: '1x60'}
       - {series: 'grantd_findings{instance="a",check="version"}', values: '2x60'}
       # Another node takes over the export, and needs a scrape to begin.
       - {series: 'grantd_findings{instance="a",check="paused",integration="xero"}', values: '1x44 stale'}
@@ -144,6 +149,9 @@ tests:
           - {labels: '{alertname="GrantdHandBackUnfinished"}', value: 1}
           - {labels: '{alertname="GrantdIntegrationPaused"}', value: 1}
           - {labels: '{alertname="GrantdNodeDowngraded"}', value: 1}
+          - {labels: '{alertname="GrantdNodeUnfit"}', value: 1}
+          - {labels: '{alertname="GrantdNodeDrained"}', value: 1}
+          - {labels: '{alertname="GrantdZoneHoldsMajority"}', value: 1}
           - {labels: '{alertname="GrantdResourceHeld"}', value: 1}
           - {labels: '{alertname="GrantdClientSecretExpires"}', value: 1}
           - {labels: '{alertname="GrantdAccountsUnusable"}', value: 1}

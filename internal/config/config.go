@@ -133,6 +133,10 @@ type Cluster struct {
 	// ReplicaAfter is how long a request for a token waits for the shard's owner before
 	// a replica may answer.
 	ReplicaAfter time.Duration
+	// Zone is the node's availability zone; empty: it names none.
+	Zone string
+	// SetAsideUnfit lets the node set itself aside while it is unfit; see package fitness.
+	SetAsideUnfit bool
 }
 
 // Enabled reports whether the node is part of a cluster or can become part of one.

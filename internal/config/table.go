@@ -75,6 +75,8 @@ func (c *Config) keys() []key {
 		{"cluster.bootstrap_expect", &c.Cluster.BootstrapExpect, "1", "1 to 9", "How many nodes must be running before they create a new cluster together."},
 		{"cluster.shards", &c.Cluster.Shards, "32", "1 to 1024", "The number of shards into which accounts are divided. It cannot be changed after the cluster is created."},
 		{"cluster.replicas", &c.Cluster.Replicas, "3", "1 to 5", "How many nodes store each shard, if the cluster has that many nodes."},
+		{"cluster.zone", (*text)(&c.Cluster.Zone), "", "", "The node's availability zone. The replicas of each shard are spread over the zones that the nodes name."},
+		{"cluster.set_aside_unfit", &c.Cluster.SetAsideUnfit, "true", "", "Whether this node hands its work to the other nodes while it is unfit: its disk is slow, its clock is wrong, or it cannot reach providers or other nodes. If false, the node only reports that."},
 		{"cluster.tls.ca", (*file)(&c.Cluster.TLS.CA), "", "", "The PEM file with the cluster's certificate authority. If empty, the node runs as a single node."},
 		{"cluster.tls.cert", (*file)(&c.Cluster.TLS.Cert), "", "", "The PEM file with the certificate that this node shows to other nodes."},
 		{"cluster.tls.key", (*file)(&c.Cluster.TLS.Key), "", "", "The PEM file with the private key for cluster.tls.cert."},

@@ -5,6 +5,7 @@ import (
 	"net"
 	"net/netip"
 	"net/url"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -110,11 +111,17 @@ func (k *checker) publicURL(s string) {
 	}
 }
 
+// zoneName matches every value of a Kubernetes label.
+var zoneName = regexp.MustCompile(`^[A-Za-z0-9._-]{0,63}$`)
+
 func (k *checker) cluster(c Cluster) {
 	k.reachable("cluster.gossip", c.Gossip, c.Enabled())
 	k.reachable("cluster.rpc", c.RPC, c.Enabled())
 	for _, a := range c.Join {
 		k.address("cluster.join", a, true)
+	}
+	if !zoneName.MatchString(c.Zone) {
+		k.bad("cluster.zone", "%q is not the name of a zone; use at most 63 letters, digits, dots, dashes and underscores, such as eu-west-1a", shorten(c.Zone))
 	}
 	if set := count(c.TLS.CA, c.TLS.Cert, c.TLS.Key); set != 0 && set != 3 {
 		k.bad("cluster.tls", "has only some of ca, cert and key; nodes prove themselves to each other with all three")

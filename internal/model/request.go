@@ -185,6 +185,7 @@ type Imported struct {
 
 // TokenRequest is a request to an authorization server about one account.
 type TokenRequest struct {
+	Tenant      string // of the account; empty if there is no account yet
 	Integration string
 	Credential  Credential // without the secrets that the request does not need
 	// Scopes are the account's requested scopes, and Granted its granted ones; nil: not known.
@@ -204,7 +205,7 @@ type TokenRequest struct {
 // TokenRequest returns the request to the provider about the account, given its opened secrets.
 func (a *Account) TokenRequest(renewal, access Secret) TokenRequest {
 	return TokenRequest{
-		Integration: a.Integration, Credential: a.Unpack(renewal, access),
+		Tenant: a.Tenant, Integration: a.Integration, Credential: a.Unpack(renewal, access),
 		Scopes: a.Scopes.Requested, Granted: a.Scopes.Granted, Variables: a.Variables, Facts: a.Facts,
 	}
 }

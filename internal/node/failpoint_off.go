@@ -3,6 +3,8 @@
 package node
 
 import (
+	"time"
+
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/grantd/grantd/actors"
@@ -18,3 +20,6 @@ func faultyDisk() vfs.FS { return nil }
 
 // rotationPolicy returns the usual one. Only those binaries can have another.
 func rotationPolicy() rotation.Policy { return rotation.Policy{} }
+
+// faultyClock returns the machine's own clock.
+func faultyClock() func() time.Time { return nil }

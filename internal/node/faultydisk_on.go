@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"syscall"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
@@ -14,7 +15,7 @@ import (
 
 // faultyDisk returns the disk with syncs that can fail. A file "disk" in the folder that
 // GRANTD_TEST_CONTROL names controls them: with "fail" they return an error, with "hang" they
-// do not return. With "full", syncs work, and nearly no space is free. faultyDisk returns nil if
+// wait until the file says something else, and with "slow" each takes two seconds. With "full", syncs work, and nearly no space is free. faultyDisk returns nil if
 // there is no such folder.
 func faultyDisk() vfs.FS {
 	folder := os.Getenv("GRANTD_TEST_CONTROL")
@@ -36,11 +37,16 @@ func syncFault(file string) errorfs.Injector {
 			return nil
 		}
 		told, err := os.ReadFile(file)
+		for string(told) == "hang" {
+			time.Sleep(50 * time.Millisecond)
+			told, err = os.ReadFile(file)
+		}
 		switch {
 		case err != nil, string(told) == full:
 			return nil
-		case string(told) == "hang":
-			select {}
+		case string(told) == "slow":
+			time.Sleep(2 * time.Second)
+			return nil
 		}
 		return errors.Join(errSyncFault, syscall.EIO)
 	})

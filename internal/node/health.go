@@ -177,6 +177,7 @@ func (f healthCluster) facts(ctx context.Context) (facts health.Facts, silent []
 			facts.Away = append(facts.Away, n.Name)
 		}
 	}
+	facts.Unfit, facts.CriticalZones = f.core.unfitNodes(st), criticalZones(st)
 	silent = slices.DeleteFunc(silent, func(node string) bool { return slices.Contains(facts.Away, node) })
 	if turn, err := placement.TurnOf(f.core.Member.KV()); err == nil && turn.Quiet {
 		facts.Quiet = turn.At

@@ -13,13 +13,13 @@ func (n *Node) collectors() []prometheus.Collector {
 	all := append(core.integrationMetrics(), core.findings,
 		metrics.Actors(core.Actors.Counters(), core.Actors.OpenCircuits), metrics.Store(core.db), metrics.Shards(core.host), metrics.Feed(core.Feed.Counters()),
 		metrics.Audit(core.Audit.Stats), metrics.Webhooks(core.Webhooks), metrics.Keys(core.Rotation.Trouble, core.kekCheck.LastFailure), metrics.Quiet(core.Quiet),
-		metrics.Installs(core.installStore.Counters()),
+		metrics.Installs(core.installStore.Counters()), core.syncs,
 	)
 	if n.cert != nil {
 		all = append(all, metrics.Certificate(n.cert.expires))
 	}
 	if !core.Member.Alone() {
-		all = append(all, metrics.Cluster(core.Member, core.router.Load().Counters()))
+		all = append(all, metrics.Cluster(core.Member, core.router.Load().Counters()), metrics.Fitness(core.name, core.Member.Fitness(), n.forwarder.Forwarded))
 	}
 	if s := core.backups.scheduled.Load(); s != nil {
 		all = append(all, metrics.Backups(s))

@@ -29,6 +29,7 @@ import (
 	"github.com/grantd/grantd/internal/outgoing"
 	"github.com/grantd/grantd/internal/proxy"
 	"github.com/grantd/grantd/internal/registry/access"
+	"github.com/grantd/grantd/internal/web/forwarding"
 	"github.com/grantd/grantd/internal/web/httpapi"
 	"github.com/grantd/grantd/internal/web/linger"
 	"github.com/grantd/grantd/internal/web/signin"
@@ -55,6 +56,8 @@ type Node struct {
 	outgoing       outgoing.Options
 	proxy          *proxy.Proxy
 	gateway        *mcpgateway.Gateway
+	forwarder      *forwarding.Forwarder // nil: the node has no cluster
+	forwarded      *forwardedServer
 	signIn         signin.Client
 	traces         *collector.Collector // nil: there are no traces
 	name           string
@@ -150,12 +153,15 @@ func (n *Node) start(ctx context.Context, o Options) error {
 	n.proxy = proxy.New(proxy.Config{
 		Accounts: core.Accounts(), Integrations: core.Registry.Integrations, Grants: core.grants, Profiles: core.Registry.Profiles,
 		Outgoing: n.outgoing, Limits: proxyLimits(o.Config.Proxy),
-		OnResponse: core.metrics.Answered, OnAreaUsed: core.Usage.Note, OnCredentialAccepted: core.Actors.NoteUse,
+		OnResponse: core.metrics.Answered, OnAreaUsed: core.Usage.Note, OnCredentialAccepted: core.Actors.NoteUse, OnUnreachable: core.noteUnreachable,
 	})
 	n.gateway = core.newGateway(n.proxy, o.Version)
 	n.scheduleBackups(store, o.Config.Backup)
 	o.Logger.Info("outgoing connections", "route", n.outgoing.Proxy.String())
-	n.setHandler(n.api(o))
+	n.forwarder = core.newForwarder()
+	api := n.api(o)
+	n.setHandler(api)
+	n.forwarded = core.serveForwarded(api)
 	n.running.add(stageServing, n.stopServing)
 	return nil
 }
@@ -212,7 +218,7 @@ func (n *Node) openCore(ctx context.Context, o Options, store *bucket.Store) (*C
 		return nil, err
 	}
 	if cluster != nil {
-		cluster.Timing = o.Timing
+		cluster.Timing, cluster.WallClock = o.Timing, faultyClock()
 	}
 	return Open(ctx, CoreConfig{
 		Cluster: cluster, Failed: n.fail, PublicURL: c.HTTP.Public(n.Addr()),
@@ -258,7 +264,7 @@ func (n *Node) api(o Options) http.Handler {
 		CheckUsersKnown: n.core.checkUsersKnown, CheckMintingKnown: n.core.checkMintingKnown, CheckSetupKnown: n.core.checkSetupKnown, HasOlderNode: n.core.hasOlderNode,
 		CheckNarrowingKnown: n.core.checkNarrowingKnown,
 		Proxy:               n.proxy, Gateway: n.gateway, Accounts: n.core.callersAccounts(), Cursors: n.core.cursors(), Registry: n.core.Registry, KeysCurrent: n.core.Member.Current, Rates: n.core.rates, Grants: n.core.grants, MCP: n.core.mcp,
-		Events: n.core.Feed, Connect: n.core.Connect, Deliveries: n.core.Deliveries, DeliveryIDs: n.core.deliveryIDs(), Health: healthCluster{n.core}.facts, Cluster: n.cluster, RemoveNode: n.removeNode, Quiet: n.core.Quiet, TakeOver: n.core.Fencing.TakeOver, LastTakeover: n.core.Fencing.LastTakeover, SealKeys: n.sealKeys, RotateSealKeys: n.rotateSealKeys, Rewrap: n.rewrap,
+		Events: n.core.Feed, Connect: n.core.Connect, Deliveries: n.core.Deliveries, DeliveryIDs: n.core.deliveryIDs(), Health: healthCluster{n.core}.facts, Cluster: n.cluster, RemoveNode: n.removeNode, SetDrained: n.setDrained, Forwarder: n.forwarder, Quiet: n.core.Quiet, TakeOver: n.core.Fencing.TakeOver, LastTakeover: n.core.Fencing.LastTakeover, SealKeys: n.sealKeys, RotateSealKeys: n.rotateSealKeys, Rewrap: n.rewrap,
 		Installs: n.core.installs(), Offboarding: n.core.Offboarding, Batches: n.core.batches, Exchange: n.core.Exchange, HasNodeBefore13: n.core.hasNodeBefore13,
 		Audit: n.core.AuditLog(), Proxies: proxies, SignIn: &n.signIn, ExchangeFor: n.core.ledger.ExchangeFor,
 		Backup: n.backup, Export: n.core.Export, CheckIntegration: n.core.CheckIntegration,
@@ -310,6 +316,9 @@ func (n *Node) Close(ctx context.Context) error { return n.running.stop(ctx) }
 // stopServing hands over what the node owns, closes the listener, and finishes the requests in flight.
 func (n *Node) stopServing(ctx context.Context) error {
 	n.closing.Store(true)
+	if end, ok := ctx.Deadline(); ok {
+		n.core.Actors.WillStopAt(end)
+	}
 	drained, idleWait := time.After(n.drain), time.Duration(0)
 	step(ctx, n.core.Leave)
 	if !n.core.Member.Alone() {
@@ -329,12 +338,18 @@ func (n *Node) stopServing(ctx context.Context) error {
 	n.listenerClosed.Store(true) // not earlier: callers would connect again while the listener closes
 	n.core.Feed.Close()          // readers of events go on at another node
 	n.core.backups.stop()
+	if n.forwarder != nil {
+		n.forwarder.Close()
+	}
 	step(ctx, n.gateway.Close)
 	step(ctx, n.proxy.Close)
 	step(ctx, func(ctx context.Context) {
 		n.conns.wait(ctx, idleWait)
 		if cut := n.server.Shutdown(ctx); cut != nil {
 			err = errors.Join(err, fmt.Errorf("requests were cut off: %w", cut), n.server.Close())
+		}
+		if cut := n.forwarded.close(ctx); cut != nil {
+			err = errors.Join(err, fmt.Errorf("forwarded requests were cut off: %w", cut))
 		}
 	})
 	return err

@@ -21,7 +21,7 @@ func (core *Core) newRouter(replicaAfter time.Duration) *route.Router {
 		Replicas:     func(shard int) []string { return m.Replicas(uint16(shard)) },
 		LocalReplica: func(shard int) bool { return m.Holds(uint16(shard)) },
 		Isolated:     m.Isolated, JustReturned: m.JustReturned, Reach: replicaAfter, IsClosing: core.Registry.Jobs.IsClosing,
-		CheckImport: core.checkImport, CheckAccount: m.Gate().Account, IsOlder: m.IsOlder, ExchangerAt: core.exchangerAt,
+		CheckImport: core.checkImport, CheckAccount: m.Gate().Account, IsOlder: m.IsOlder, IsDead: m.IsDead, ExchangerAt: core.exchangerAt,
 	})
 }
 
@@ -124,6 +124,14 @@ func (c replicaReader) ReplicaToken(ctx context.Context, ref model.Ref, minTTL t
 		return model.Token{}, model.ErrNotOwner
 	}
 	return c.System.ReplicaToken(ctx, ref, minTTL)
+}
+
+// ReplicaAccount implements rpc.Owned.
+func (c replicaReader) ReplicaAccount(ctx context.Context, ref model.Ref) (model.AccountView, error) {
+	if !c.core.Member.Holds(uint16(c.core.shardOf(ref))) {
+		return model.AccountView{}, model.ErrNotOwner
+	}
+	return c.System.ReplicaAccount(ctx, ref)
 }
 
 // ShardAccounts implements rpc.Owned.

@@ -90,6 +90,8 @@ type Config struct {
 	// OnCredentialAccepted may be nil. It is called for the same requests if they had an entered credential, with
 	// its generation.
 	OnCredentialAccepted func(ref model.Ref, generation uint64)
+	// OnUnreachable may be nil. It is called for each request for which no connection to the API was made.
+	OnUnreachable func(tenant, integration string, address *url.URL)
 }
 
 // Proxy forwards requests to the APIs of accounts. Its methods may be called concurrently.

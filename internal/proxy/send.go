@@ -89,6 +89,9 @@ func (p *Proxy) sendOnce(req *http.Request, f *forward) (*http.Response, error) 
 	res, err := p.transportTo(f.target).RoundTrip(req.WithContext(withBegin(ctx, &connected)))
 	if err != nil {
 		tracing.Fail(span, "no_answer")
+		if p.OnUnreachable != nil && !connected.Load() {
+			p.OnUnreachable(f.Ref.Tenant, f.target.integration.ID, f.to)
+		}
 		return nil, withHop(unreachable(ctx, err), connected.Load())
 	}
 	span.SetAttributes(tracing.Status.Int(res.StatusCode))

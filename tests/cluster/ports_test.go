@@ -77,7 +77,7 @@ func TestPortsStandStrangers(t *testing.T) {
 		for _, words := range [][]string{
 			{"connection refused", "client didn't provide a certificate"},
 			{"connection refused", "not signed by the cluster's authority"},
-			{"connection refused", "client/billing asks for a raft stream"},
+			{"connection refused", "client/billing asks for a protocol that only nodes may use"},
 			{"connection refused", "no protocol that this node supports"},
 			{"stream of the actor RPC ended", "first message must be a hello"},
 			{"stream of the actor RPC ended", "larger than max"},

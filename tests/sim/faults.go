@@ -97,6 +97,8 @@ func (m *Machine) calmDown() (writes int64) {
 	}
 	p.set(trap{})
 	p.hold(0)
+	p.lacksRoute.Store(false)
+	p.clockAhead.Store(0)
 	p.drive.slow(0, 0)
 	p.drive.stall(0)
 	p.drive.quicken(0)
@@ -117,6 +119,22 @@ func (m *Machine) Stall(during time.Duration) {
 	if p := m.current(); p != nil {
 		m.log.note("the disk of process %d stands still for %v", p.number, during)
 		p.drive.stall(during)
+	}
+}
+
+// SetRoute says whether the current process can connect to the provider.
+func (m *Machine) SetRoute(works bool) {
+	if p := m.current(); p != nil {
+		m.log.note("process %d can connect to the provider: %v", p.number, works)
+		p.lacksRoute.Store(!works)
+	}
+}
+
+// SetClock sets the wall clock by which the current process judges tokens.
+func (m *Machine) SetClock(ahead time.Duration) {
+	if p := m.current(); p != nil {
+		m.log.note("the clock of process %d is %v ahead", p.number, ahead)
+		p.clockAhead.Store(int64(ahead))
 	}
 }
 

@@ -6,9 +6,11 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"net"
 	"net/http"
 	"net/http/httptrace"
 	"net/url"
+	"os"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -81,6 +83,12 @@ var errDead = errors.New("sim: this process is dead")
 
 // RoundTrip implements http.RoundTripper.
 func (f *fence) RoundTrip(req *http.Request) (*http.Response, error) {
+	if f.process.lacksRoute.Load() {
+		return nil, f.failToConnect(req)
+	}
+	if req.Method == http.MethodHead { // A probe, which carries nothing of any grant.
+		return f.rt.RoundTrip(req)
+	}
 	if req.URL.Path == organisationsPath {
 		return f.organisations(req), nil
 	}
@@ -91,6 +99,18 @@ func (f *fence) RoundTrip(req *http.Request) (*http.Response, error) {
 		return f.repeat(req)
 	}
 	return f.once(req)
+}
+
+// connectTimeout is that of a real transport.
+const connectTimeout = 10 * time.Second
+
+// failToConnect is a connection whose packets are lost.
+func (f *fence) failToConnect(req *http.Request) error {
+	if trace := httptrace.ContextClientTrace(req.Context()); trace != nil && trace.GetConn != nil {
+		trace.GetConn(req.URL.Host)
+	}
+	pause(req.Context(), connectTimeout)
+	return errors.Join(&net.OpError{Op: "dial", Err: os.ErrDeadlineExceeded}, closeBody(req))
 }
 
 func (f *fence) once(req *http.Request) (*http.Response, error) {

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"context"
+	"fmt"
 	"math/rand/v2"
 	"net"
 	"testing/synctest"
@@ -35,6 +36,8 @@ type FleetOptions struct {
 	Latency func(from, to string) time.Duration
 	// RebuildAfter is the value for the configuration of the nodes.
 	RebuildAfter time.Duration
+	// Zones is the number of zones, to which the machines belong in turn; 0: they name none.
+	Zones int
 }
 
 // NewCluster makes a world with a cluster of nodes. The caller must Close it. All machines
@@ -186,7 +189,15 @@ func (m *Machine) connect(p *process) (*member.ClusterConfig, error) {
 	return &member.ClusterConfig{
 		Identity: id, Listener: s, Dial: s.Dial, RPC: s.addr, HTTP: net.JoinHostPort(host, "7946"), Version: "sim",
 		Gossip: gossip.Config{Transport: talk, Join: f.join(m)}, Expect: f.size, RebuildAfter: f.o.RebuildAfter, LeaseClock: m.leaseClock(p),
+		WallClock: func() time.Time { return time.Now().Add(time.Duration(p.clockAhead.Load())) }, Zone: f.zoneOf(m),
 	}, nil
+}
+
+func (f *fleet) zoneOf(m *Machine) string {
+	if f.o.Zones == 0 {
+		return ""
+	}
+	return fmt.Sprint("zone", (m.node-1)%f.o.Zones)
 }
 
 // join returns the addresses at which a node looks for the others. The machines that form

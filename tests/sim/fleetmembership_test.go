@@ -13,7 +13,7 @@ import (
 )
 
 // TestClusterNodeEndsItselfWhereItsDiskStandsStill blocks the disk of a node at different
-// points of a refresh. The node must end itself, other nodes take over, and the node joins
+// points of a refresh. Other nodes take over, the node must end itself, and the node joins
 // them again when it is back.
 func TestClusterNodeEndsItselfWhereItsDiskStandsStill(t *testing.T) {
 	skipWithRace(t)
@@ -26,13 +26,13 @@ func TestClusterNodeEndsItselfWhereItsDiskStandsStill(t *testing.T) {
 				s.refreshThrough(ctx, at, func(m *Machine) {
 					owner, began = m, time.Now()
 					m.Stall(time.Minute)
-					time.Sleep(30 * time.Second)
+					time.Sleep(50 * time.Second)
 				})
 			})
 			out.complain(t, "the owner's disk stands still at "+string(at))
 			out.alive(t)
 			first := owner.ends[0]
-			if took := first.CrashedAt.Sub(began); took < 4*time.Second || took > 15*time.Second {
+			if took := first.CrashedAt.Sub(began); took < 30*time.Second || took > 40*time.Second {
 				t.Errorf("the node ended itself %v after its disk stood still", took)
 			}
 		})

@@ -40,6 +40,9 @@ type process struct {
 	failed     chan struct{} // closed when the node reports that it cannot continue
 	why        error         // why it cannot continue; set before failed is closed
 	host       string        // on the network
+	// lacksRoute is set while the process cannot connect to the provider.
+	lacksRoute atomic.Bool
+	clockAhead atomic.Int64 // of the wall clock that it compares with the others, in nanoseconds
 
 	mu      sync.Mutex
 	callers int

@@ -10,6 +10,7 @@ import (
 var ownConnections = map[string]string{
 	"internal/outgoing":                         "it decides",
 	"cluster":                                   "between nodes",
+	"internal/web/forwarding":                   "between nodes",
 	"wire/exchange":                             "between nodes",
 	"internal/fencing/probe.go":                 "to the nodes of the original cluster",
 	"internal/node/clusterconfig.go":            "between nodes",

@@ -283,6 +283,9 @@ type Request struct {
 	//	*Request_Erase
 	//	*Request_RevokingUsers
 	//	*Request_OrganisationUsers
+	//	*Request_Fitness
+	//	*Request_ReplicaAccount
+	//	*Request_Forwarded
 	Kind          isRequest_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -918,6 +921,33 @@ func (x *Request) GetOrganisationUsers() *ExportRequest {
 	return nil
 }
 
+func (x *Request) GetFitness() *FitnessRequest {
+	if x != nil {
+		if x, ok := x.Kind.(*Request_Fitness); ok {
+			return x.Fitness
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetReplicaAccount() *Ref {
+	if x != nil {
+		if x, ok := x.Kind.(*Request_ReplicaAccount); ok {
+			return x.ReplicaAccount
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetForwarded() *ForwardedRequest {
+	if x != nil {
+		if x, ok := x.Kind.(*Request_Forwarded); ok {
+			return x.Forwarded
+		}
+	}
+	return nil
+}
+
 type isRequest_Kind interface {
 	isRequest_Kind()
 }
@@ -1182,6 +1212,18 @@ type Request_OrganisationUsers struct {
 	OrganisationUsers *ExportRequest `protobuf:"bytes,230,opt,name=organisation_users,json=organisationUsers,proto3,oneof"` // which organisations the accounts of a shard may use
 }
 
+type Request_Fitness struct {
+	Fitness *FitnessRequest `protobuf:"bytes,250,opt,name=fitness,proto3,oneof"`
+}
+
+type Request_ReplicaAccount struct {
+	ReplicaAccount *Ref `protobuf:"bytes,251,opt,name=replica_account,json=replicaAccount,proto3,oneof"` // answered with account
+}
+
+type Request_Forwarded struct {
+	Forwarded *ForwardedRequest `protobuf:"bytes,252,opt,name=forwarded,proto3,oneof"` // answered like the request in it
+}
+
 func (*Request_Hello) isRequest_Kind() {}
 
 func (*Request_Cancel) isRequest_Kind() {}
@@ -1306,6 +1348,12 @@ func (*Request_RevokingUsers) isRequest_Kind() {}
 
 func (*Request_OrganisationUsers) isRequest_Kind() {}
 
+func (*Request_Fitness) isRequest_Kind() {}
+
+func (*Request_ReplicaAccount) isRequest_Kind() {}
+
+func (*Request_Forwarded) isRequest_Kind() {}
+
 type Response struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // the request's; 0: about the stream itself
@@ -1342,6 +1390,7 @@ type Response struct {
 	//	*Response_AgentCancelled
 	//	*Response_Erasure
 	//	*Response_LedShards
+	//	*Response_Fitness
 	Kind          isResponse_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1670,6 +1719,15 @@ func (x *Response) GetLedShards() *LedShards {
 	return nil
 }
 
+func (x *Response) GetFitness() *Fitness {
+	if x != nil {
+		if x, ok := x.Kind.(*Response_Fitness); ok {
+			return x.Fitness
+		}
+	}
+	return nil
+}
+
 type isResponse_Kind interface {
 	isResponse_Kind()
 }
@@ -1801,6 +1859,10 @@ type Response_LedShards struct {
 	LedShards *LedShards `protobuf:"bytes,25,opt,name=led_shards,json=ledShards,proto3,oneof"`
 }
 
+type Response_Fitness struct {
+	Fitness *Fitness `protobuf:"bytes,250,opt,name=fitness,proto3,oneof"`
+}
+
 func (*Response_Hello) isResponse_Kind() {}
 
 func (*Response_GoAway) isResponse_Kind() {}
@@ -1862,6 +1924,8 @@ func (*Response_AgentCancelled) isResponse_Kind() {}
 func (*Response_Erasure) isResponse_Kind() {}
 
 func (*Response_LedShards) isResponse_Kind() {}
+
+func (*Response_Fitness) isResponse_Kind() {}
 
 type ClientHello struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -7252,6 +7316,148 @@ func (x *Health) GetReport() []byte {
 
 // ExportRequest asks the owner of a shard for accounts with their sealed secrets. Request and
 // answer are JSON.
+// Nodes exchange what they observe about themselves, as JSON.
+type FitnessRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Report        []byte                 `protobuf:"bytes,1,opt,name=report,proto3" json:"report,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FitnessRequest) Reset() {
+	*x = FitnessRequest{}
+	mi := &file_rpc_proto_msgTypes[72]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FitnessRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FitnessRequest) ProtoMessage() {}
+
+func (x *FitnessRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_rpc_proto_msgTypes[72]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FitnessRequest.ProtoReflect.Descriptor instead.
+func (*FitnessRequest) Descriptor() ([]byte, []int) {
+	return file_rpc_proto_rawDescGZIP(), []int{72}
+}
+
+func (x *FitnessRequest) GetReport() []byte {
+	if x != nil {
+		return x.Report
+	}
+	return nil
+}
+
+type Fitness struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Reports       []byte                 `protobuf:"bytes,1,opt,name=reports,proto3" json:"reports,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Fitness) Reset() {
+	*x = Fitness{}
+	mi := &file_rpc_proto_msgTypes[73]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Fitness) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Fitness) ProtoMessage() {}
+
+func (x *Fitness) ProtoReflect() protoreflect.Message {
+	mi := &file_rpc_proto_msgTypes[73]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Fitness.ProtoReflect.Descriptor instead.
+func (*Fitness) Descriptor() ([]byte, []int) {
+	return file_rpc_proto_rawDescGZIP(), []int{73}
+}
+
+func (x *Fitness) GetReports() []byte {
+	if x != nil {
+		return x.Reports
+	}
+	return nil
+}
+
+// A node that is set aside has another node answer a service.
+type ForwardedRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Service       string                 `protobuf:"bytes,1,opt,name=service,proto3" json:"service,omitempty"` // the name in the service's certificate
+	Request       *Request               `protobuf:"bytes,2,opt,name=request,proto3" json:"request,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ForwardedRequest) Reset() {
+	*x = ForwardedRequest{}
+	mi := &file_rpc_proto_msgTypes[74]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ForwardedRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ForwardedRequest) ProtoMessage() {}
+
+func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_rpc_proto_msgTypes[74]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ForwardedRequest.ProtoReflect.Descriptor instead.
+func (*ForwardedRequest) Descriptor() ([]byte, []int) {
+	return file_rpc_proto_rawDescGZIP(), []int{74}
+}
+
+func (x *ForwardedRequest) GetService() string {
+	if x != nil {
+		return x.Service
+	}
+	return ""
+}
+
+func (x *ForwardedRequest) GetRequest() *Request {
+	if x != nil {
+		return x.Request
+	}
+	return nil
+}
+
 type ExportRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Group         uint32                 `protobuf:"varint,1,opt,name=group,proto3" json:"group,omitempty"`
@@ -7262,7 +7468,7 @@ type ExportRequest struct {
 
 func (x *ExportRequest) Reset() {
 	*x = ExportRequest{}
-	mi := &file_rpc_proto_msgTypes[72]
+	mi := &file_rpc_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7274,7 +7480,7 @@ func (x *ExportRequest) String() string {
 func (*ExportRequest) ProtoMessage() {}
 
 func (x *ExportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[72]
+	mi := &file_rpc_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7287,7 +7493,7 @@ func (x *ExportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportRequest.ProtoReflect.Descriptor instead.
 func (*ExportRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{72}
+	return file_rpc_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *ExportRequest) GetGroup() uint32 {
@@ -7313,7 +7519,7 @@ type Exported struct {
 
 func (x *Exported) Reset() {
 	*x = Exported{}
-	mi := &file_rpc_proto_msgTypes[73]
+	mi := &file_rpc_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7325,7 +7531,7 @@ func (x *Exported) String() string {
 func (*Exported) ProtoMessage() {}
 
 func (x *Exported) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[73]
+	mi := &file_rpc_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7338,7 +7544,7 @@ func (x *Exported) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Exported.ProtoReflect.Descriptor instead.
 func (*Exported) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{73}
+	return file_rpc_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Exported) GetPage() []byte {
@@ -7358,7 +7564,7 @@ type DeleteRequest struct {
 
 func (x *DeleteRequest) Reset() {
 	*x = DeleteRequest{}
-	mi := &file_rpc_proto_msgTypes[74]
+	mi := &file_rpc_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7370,7 +7576,7 @@ func (x *DeleteRequest) String() string {
 func (*DeleteRequest) ProtoMessage() {}
 
 func (x *DeleteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[74]
+	mi := &file_rpc_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7383,7 +7589,7 @@ func (x *DeleteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteRequest.ProtoReflect.Descriptor instead.
 func (*DeleteRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{74}
+	return file_rpc_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *DeleteRequest) GetKey() string {
@@ -7409,7 +7615,7 @@ type Written struct {
 
 func (x *Written) Reset() {
 	*x = Written{}
-	mi := &file_rpc_proto_msgTypes[75]
+	mi := &file_rpc_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7421,7 +7627,7 @@ func (x *Written) String() string {
 func (*Written) ProtoMessage() {}
 
 func (x *Written) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[75]
+	mi := &file_rpc_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7434,7 +7640,7 @@ func (x *Written) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Written.ProtoReflect.Descriptor instead.
 func (*Written) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{75}
+	return file_rpc_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Written) GetRevision() uint64 {
@@ -7453,7 +7659,7 @@ type JoinRequest struct {
 
 func (x *JoinRequest) Reset() {
 	*x = JoinRequest{}
-	mi := &file_rpc_proto_msgTypes[76]
+	mi := &file_rpc_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7465,7 +7671,7 @@ func (x *JoinRequest) String() string {
 func (*JoinRequest) ProtoMessage() {}
 
 func (x *JoinRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[76]
+	mi := &file_rpc_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7478,7 +7684,7 @@ func (x *JoinRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRequest.ProtoReflect.Descriptor instead.
 func (*JoinRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{76}
+	return file_rpc_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *JoinRequest) GetRecord() []byte {
@@ -7497,7 +7703,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_rpc_proto_msgTypes[77]
+	mi := &file_rpc_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7509,7 +7715,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[77]
+	mi := &file_rpc_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7522,7 +7728,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{77}
+	return file_rpc_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Joined) GetAnswer() []byte {
@@ -7541,7 +7747,7 @@ type PromiseRequest struct {
 
 func (x *PromiseRequest) Reset() {
 	*x = PromiseRequest{}
-	mi := &file_rpc_proto_msgTypes[78]
+	mi := &file_rpc_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7553,7 +7759,7 @@ func (x *PromiseRequest) String() string {
 func (*PromiseRequest) ProtoMessage() {}
 
 func (x *PromiseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[78]
+	mi := &file_rpc_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7566,7 +7772,7 @@ func (x *PromiseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PromiseRequest.ProtoReflect.Descriptor instead.
 func (*PromiseRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{78}
+	return file_rpc_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *PromiseRequest) GetPromise() []byte {
@@ -7585,7 +7791,7 @@ type Promised struct {
 
 func (x *Promised) Reset() {
 	*x = Promised{}
-	mi := &file_rpc_proto_msgTypes[79]
+	mi := &file_rpc_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7597,7 +7803,7 @@ func (x *Promised) String() string {
 func (*Promised) ProtoMessage() {}
 
 func (x *Promised) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[79]
+	mi := &file_rpc_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7610,7 +7816,7 @@ func (x *Promised) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Promised.ProtoReflect.Descriptor instead.
 func (*Promised) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{79}
+	return file_rpc_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Promised) GetAnswer() []byte {
@@ -7629,7 +7835,7 @@ type StatusRequest struct {
 
 func (x *StatusRequest) Reset() {
 	*x = StatusRequest{}
-	mi := &file_rpc_proto_msgTypes[80]
+	mi := &file_rpc_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7641,7 +7847,7 @@ func (x *StatusRequest) String() string {
 func (*StatusRequest) ProtoMessage() {}
 
 func (x *StatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[80]
+	mi := &file_rpc_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7654,7 +7860,7 @@ func (x *StatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusRequest.ProtoReflect.Descriptor instead.
 func (*StatusRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{80}
+	return file_rpc_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *StatusRequest) GetGroups() []uint32 {
@@ -7673,7 +7879,7 @@ type Status struct {
 
 func (x *Status) Reset() {
 	*x = Status{}
-	mi := &file_rpc_proto_msgTypes[81]
+	mi := &file_rpc_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7685,7 +7891,7 @@ func (x *Status) String() string {
 func (*Status) ProtoMessage() {}
 
 func (x *Status) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[81]
+	mi := &file_rpc_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7698,7 +7904,7 @@ func (x *Status) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Status.ProtoReflect.Descriptor instead.
 func (*Status) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{81}
+	return file_rpc_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Status) GetGroups() []*GroupStatus {
@@ -7725,7 +7931,7 @@ type GroupStatus struct {
 
 func (x *GroupStatus) Reset() {
 	*x = GroupStatus{}
-	mi := &file_rpc_proto_msgTypes[82]
+	mi := &file_rpc_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7737,7 +7943,7 @@ func (x *GroupStatus) String() string {
 func (*GroupStatus) ProtoMessage() {}
 
 func (x *GroupStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[82]
+	mi := &file_rpc_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7750,7 +7956,7 @@ func (x *GroupStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupStatus.ProtoReflect.Descriptor instead.
 func (*GroupStatus) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{82}
+	return file_rpc_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *GroupStatus) GetGroup() uint32 {
@@ -7829,7 +8035,7 @@ type LogEnd struct {
 
 func (x *LogEnd) Reset() {
 	*x = LogEnd{}
-	mi := &file_rpc_proto_msgTypes[83]
+	mi := &file_rpc_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7841,7 +8047,7 @@ func (x *LogEnd) String() string {
 func (*LogEnd) ProtoMessage() {}
 
 func (x *LogEnd) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[83]
+	mi := &file_rpc_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7854,7 +8060,7 @@ func (x *LogEnd) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LogEnd.ProtoReflect.Descriptor instead.
 func (*LogEnd) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{83}
+	return file_rpc_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *LogEnd) GetTerm() uint64 {
@@ -7894,7 +8100,7 @@ type SnapshotRequest struct {
 
 func (x *SnapshotRequest) Reset() {
 	*x = SnapshotRequest{}
-	mi := &file_rpc_proto_msgTypes[84]
+	mi := &file_rpc_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7906,7 +8112,7 @@ func (x *SnapshotRequest) String() string {
 func (*SnapshotRequest) ProtoMessage() {}
 
 func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[84]
+	mi := &file_rpc_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7919,7 +8125,7 @@ func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{84}
+	return file_rpc_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *SnapshotRequest) GetGroup() uint32 {
@@ -7941,7 +8147,7 @@ type SnapshotPart struct {
 
 func (x *SnapshotPart) Reset() {
 	*x = SnapshotPart{}
-	mi := &file_rpc_proto_msgTypes[85]
+	mi := &file_rpc_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7953,7 +8159,7 @@ func (x *SnapshotPart) String() string {
 func (*SnapshotPart) ProtoMessage() {}
 
 func (x *SnapshotPart) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[85]
+	mi := &file_rpc_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7966,7 +8172,7 @@ func (x *SnapshotPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotPart.ProtoReflect.Descriptor instead.
 func (*SnapshotPart) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{85}
+	return file_rpc_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *SnapshotPart) GetData() []byte {
@@ -7995,7 +8201,7 @@ type CheckRequest struct {
 
 func (x *CheckRequest) Reset() {
 	*x = CheckRequest{}
-	mi := &file_rpc_proto_msgTypes[86]
+	mi := &file_rpc_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8007,7 +8213,7 @@ func (x *CheckRequest) String() string {
 func (*CheckRequest) ProtoMessage() {}
 
 func (x *CheckRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[86]
+	mi := &file_rpc_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8020,7 +8226,7 @@ func (x *CheckRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckRequest.ProtoReflect.Descriptor instead.
 func (*CheckRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{86}
+	return file_rpc_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *CheckRequest) GetGroup() uint32 {
@@ -8046,7 +8252,7 @@ type Checked struct {
 
 func (x *Checked) Reset() {
 	*x = Checked{}
-	mi := &file_rpc_proto_msgTypes[87]
+	mi := &file_rpc_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8058,7 +8264,7 @@ func (x *Checked) String() string {
 func (*Checked) ProtoMessage() {}
 
 func (x *Checked) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[87]
+	mi := &file_rpc_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8071,7 +8277,7 @@ func (x *Checked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Checked.ProtoReflect.Descriptor instead.
 func (*Checked) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{87}
+	return file_rpc_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Checked) GetReport() []byte {
@@ -8091,7 +8297,7 @@ type ReadLeasesRequest struct {
 
 func (x *ReadLeasesRequest) Reset() {
 	*x = ReadLeasesRequest{}
-	mi := &file_rpc_proto_msgTypes[88]
+	mi := &file_rpc_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8103,7 +8309,7 @@ func (x *ReadLeasesRequest) String() string {
 func (*ReadLeasesRequest) ProtoMessage() {}
 
 func (x *ReadLeasesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[88]
+	mi := &file_rpc_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8116,7 +8322,7 @@ func (x *ReadLeasesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLeasesRequest.ProtoReflect.Descriptor instead.
 func (*ReadLeasesRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{88}
+	return file_rpc_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *ReadLeasesRequest) GetWhat() []byte {
@@ -8135,7 +8341,7 @@ type ReadLeases struct {
 
 func (x *ReadLeases) Reset() {
 	*x = ReadLeases{}
-	mi := &file_rpc_proto_msgTypes[89]
+	mi := &file_rpc_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8147,7 +8353,7 @@ func (x *ReadLeases) String() string {
 func (*ReadLeases) ProtoMessage() {}
 
 func (x *ReadLeases) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[89]
+	mi := &file_rpc_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8160,7 +8366,7 @@ func (x *ReadLeases) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLeases.ProtoReflect.Descriptor instead.
 func (*ReadLeases) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{89}
+	return file_rpc_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *ReadLeases) GetAnswer() []byte {
@@ -8180,7 +8386,7 @@ type AgentCancelRequest struct {
 
 func (x *AgentCancelRequest) Reset() {
 	*x = AgentCancelRequest{}
-	mi := &file_rpc_proto_msgTypes[90]
+	mi := &file_rpc_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8192,7 +8398,7 @@ func (x *AgentCancelRequest) String() string {
 func (*AgentCancelRequest) ProtoMessage() {}
 
 func (x *AgentCancelRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[90]
+	mi := &file_rpc_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8205,7 +8411,7 @@ func (x *AgentCancelRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentCancelRequest.ProtoReflect.Descriptor instead.
 func (*AgentCancelRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{90}
+	return file_rpc_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *AgentCancelRequest) GetWhat() []byte {
@@ -8223,7 +8429,7 @@ type AgentCancelled struct {
 
 func (x *AgentCancelled) Reset() {
 	*x = AgentCancelled{}
-	mi := &file_rpc_proto_msgTypes[91]
+	mi := &file_rpc_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8235,7 +8441,7 @@ func (x *AgentCancelled) String() string {
 func (*AgentCancelled) ProtoMessage() {}
 
 func (x *AgentCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[91]
+	mi := &file_rpc_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8248,7 +8454,7 @@ func (x *AgentCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentCancelled.ProtoReflect.Descriptor instead.
 func (*AgentCancelled) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{91}
+	return file_rpc_proto_rawDescGZIP(), []int{94}
 }
 
 // LedShardsRequest asks a node which shards it leads, so that a service can send each request to
@@ -8261,7 +8467,7 @@ type LedShardsRequest struct {
 
 func (x *LedShardsRequest) Reset() {
 	*x = LedShardsRequest{}
-	mi := &file_rpc_proto_msgTypes[92]
+	mi := &file_rpc_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8273,7 +8479,7 @@ func (x *LedShardsRequest) String() string {
 func (*LedShardsRequest) ProtoMessage() {}
 
 func (x *LedShardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[92]
+	mi := &file_rpc_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8286,7 +8492,7 @@ func (x *LedShardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LedShardsRequest.ProtoReflect.Descriptor instead.
 func (*LedShardsRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{92}
+	return file_rpc_proto_rawDescGZIP(), []int{95}
 }
 
 type LedShards struct {
@@ -8299,7 +8505,7 @@ type LedShards struct {
 
 func (x *LedShards) Reset() {
 	*x = LedShards{}
-	mi := &file_rpc_proto_msgTypes[93]
+	mi := &file_rpc_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8311,7 +8517,7 @@ func (x *LedShards) String() string {
 func (*LedShards) ProtoMessage() {}
 
 func (x *LedShards) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[93]
+	mi := &file_rpc_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8324,7 +8530,7 @@ func (x *LedShards) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LedShards.ProtoReflect.Descriptor instead.
 func (*LedShards) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{93}
+	return file_rpc_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *LedShards) GetShards() uint32 {
@@ -8352,7 +8558,7 @@ type ErasureRequest struct {
 
 func (x *ErasureRequest) Reset() {
 	*x = ErasureRequest{}
-	mi := &file_rpc_proto_msgTypes[94]
+	mi := &file_rpc_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8364,7 +8570,7 @@ func (x *ErasureRequest) String() string {
 func (*ErasureRequest) ProtoMessage() {}
 
 func (x *ErasureRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[94]
+	mi := &file_rpc_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8377,7 +8583,7 @@ func (x *ErasureRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ErasureRequest.ProtoReflect.Descriptor instead.
 func (*ErasureRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{94}
+	return file_rpc_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *ErasureRequest) GetGroup() uint32 {
@@ -8403,7 +8609,7 @@ type Erasure struct {
 
 func (x *Erasure) Reset() {
 	*x = Erasure{}
-	mi := &file_rpc_proto_msgTypes[95]
+	mi := &file_rpc_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8415,7 +8621,7 @@ func (x *Erasure) String() string {
 func (*Erasure) ProtoMessage() {}
 
 func (x *Erasure) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[95]
+	mi := &file_rpc_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8428,7 +8634,7 @@ func (x *Erasure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erasure.ProtoReflect.Descriptor instead.
 func (*Erasure) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{95}
+	return file_rpc_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *Erasure) GetAnswer() []byte {
@@ -8442,7 +8648,7 @@ var File_rpc_proto protoreflect.FileDescriptor
 
 const file_rpc_proto_rawDesc = "" +
 	"\n" +
-	"\trpc.proto\x12\rgrantd.rpc.v1\x1a\x1fgoogle/protobuf/timestamp.proto\"\x9d\x1e\n" +
+	"\trpc.proto\x12\rgrantd.rpc.v1\x1a\x1fgoogle/protobuf/timestamp.proto\"\xdb\x1f\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x1d\n" +
 	"\n" +
@@ -8522,8 +8728,11 @@ const file_rpc_proto_rawDesc = "" +
 	"\fagent_cancel\x18\xbe\x01 \x01(\v2!.grantd.rpc.v1.AgentCancelRequestH\x00R\vagentCancel\x126\n" +
 	"\x05erase\x18\xc8\x01 \x01(\v2\x1d.grantd.rpc.v1.ErasureRequestH\x00R\x05erase\x12G\n" +
 	"\x0erevoking_users\x18\xc9\x01 \x01(\v2\x1d.grantd.rpc.v1.ErasureRequestH\x00R\rrevokingUsers\x12N\n" +
-	"\x12organisation_users\x18\xe6\x01 \x01(\v2\x1c.grantd.rpc.v1.ExportRequestH\x00R\x11organisationUsersB\x06\n" +
-	"\x04kind\"\xe2\f\n" +
+	"\x12organisation_users\x18\xe6\x01 \x01(\v2\x1c.grantd.rpc.v1.ExportRequestH\x00R\x11organisationUsers\x12:\n" +
+	"\afitness\x18\xfa\x01 \x01(\v2\x1d.grantd.rpc.v1.FitnessRequestH\x00R\afitness\x12>\n" +
+	"\x0freplica_account\x18\xfb\x01 \x01(\v2\x12.grantd.rpc.v1.RefH\x00R\x0ereplicaAccount\x12@\n" +
+	"\tforwarded\x18\xfc\x01 \x01(\v2\x1f.grantd.rpc.v1.ForwardedRequestH\x00R\tforwardedB\x06\n" +
+	"\x04kind\"\x97\r\n" +
 	"\bResponse\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x122\n" +
 	"\x05hello\x18\x04 \x01(\v2\x1a.grantd.rpc.v1.ServerHelloH\x00R\x05hello\x120\n" +
@@ -8560,7 +8769,8 @@ const file_rpc_proto_rawDesc = "" +
 	"\x0fagent_cancelled\x18\xbe\x01 \x01(\v2\x1d.grantd.rpc.v1.AgentCancelledH\x00R\x0eagentCancelled\x123\n" +
 	"\aerasure\x18\xc8\x01 \x01(\v2\x16.grantd.rpc.v1.ErasureH\x00R\aerasure\x129\n" +
 	"\n" +
-	"led_shards\x18\x19 \x01(\v2\x18.grantd.rpc.v1.LedShardsH\x00R\tledShardsB\x06\n" +
+	"led_shards\x18\x19 \x01(\v2\x18.grantd.rpc.v1.LedShardsH\x00R\tledShards\x123\n" +
+	"\afitness\x18\xfa\x01 \x01(\v2\x16.grantd.rpc.v1.FitnessH\x00R\afitnessB\x06\n" +
 	"\x04kind\"Y\n" +
 	"\vClientHello\x12\x16\n" +
 	"\x06oldest\x18\x01 \x01(\rR\x06oldest\x12\x16\n" +
@@ -9088,7 +9298,14 @@ const file_rpc_proto_rawDesc = "" +
 	"\x06answer\x18\x01 \x01(\fR\x06answer\"\x0f\n" +
 	"\rHealthRequest\" \n" +
 	"\x06Health\x12\x16\n" +
-	"\x06report\x18\x01 \x01(\fR\x06report\"9\n" +
+	"\x06report\x18\x01 \x01(\fR\x06report\"(\n" +
+	"\x0eFitnessRequest\x12\x16\n" +
+	"\x06report\x18\x01 \x01(\fR\x06report\"#\n" +
+	"\aFitness\x12\x18\n" +
+	"\areports\x18\x01 \x01(\fR\areports\"^\n" +
+	"\x10ForwardedRequest\x12\x18\n" +
+	"\aservice\x18\x01 \x01(\tR\aservice\x120\n" +
+	"\arequest\x18\x02 \x01(\v2\x16.grantd.rpc.v1.RequestR\arequest\"9\n" +
 	"\rExportRequest\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x12\n" +
 	"\x04what\x18\x02 \x01(\fR\x04what\"\x1e\n" +
@@ -9196,7 +9413,7 @@ func file_rpc_proto_rawDescGZIP() []byte {
 }
 
 var file_rpc_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_rpc_proto_msgTypes = make([]protoimpl.MessageInfo, 111)
+var file_rpc_proto_msgTypes = make([]protoimpl.MessageInfo, 114)
 var file_rpc_proto_goTypes = []any{
 	(Code)(0),                     // 0: grantd.rpc.v1.Code
 	(Fate_State)(0),               // 1: grantd.rpc.v1.Fate.State
@@ -9272,46 +9489,49 @@ var file_rpc_proto_goTypes = []any{
 	(*Audit)(nil),                 // 71: grantd.rpc.v1.Audit
 	(*HealthRequest)(nil),         // 72: grantd.rpc.v1.HealthRequest
 	(*Health)(nil),                // 73: grantd.rpc.v1.Health
-	(*ExportRequest)(nil),         // 74: grantd.rpc.v1.ExportRequest
-	(*Exported)(nil),              // 75: grantd.rpc.v1.Exported
-	(*DeleteRequest)(nil),         // 76: grantd.rpc.v1.DeleteRequest
-	(*Written)(nil),               // 77: grantd.rpc.v1.Written
-	(*JoinRequest)(nil),           // 78: grantd.rpc.v1.JoinRequest
-	(*Joined)(nil),                // 79: grantd.rpc.v1.Joined
-	(*PromiseRequest)(nil),        // 80: grantd.rpc.v1.PromiseRequest
-	(*Promised)(nil),              // 81: grantd.rpc.v1.Promised
-	(*StatusRequest)(nil),         // 82: grantd.rpc.v1.StatusRequest
-	(*Status)(nil),                // 83: grantd.rpc.v1.Status
-	(*GroupStatus)(nil),           // 84: grantd.rpc.v1.GroupStatus
-	(*LogEnd)(nil),                // 85: grantd.rpc.v1.LogEnd
-	(*SnapshotRequest)(nil),       // 86: grantd.rpc.v1.SnapshotRequest
-	(*SnapshotPart)(nil),          // 87: grantd.rpc.v1.SnapshotPart
-	(*CheckRequest)(nil),          // 88: grantd.rpc.v1.CheckRequest
-	(*Checked)(nil),               // 89: grantd.rpc.v1.Checked
-	(*ReadLeasesRequest)(nil),     // 90: grantd.rpc.v1.ReadLeasesRequest
-	(*ReadLeases)(nil),            // 91: grantd.rpc.v1.ReadLeases
-	(*AgentCancelRequest)(nil),    // 92: grantd.rpc.v1.AgentCancelRequest
-	(*AgentCancelled)(nil),        // 93: grantd.rpc.v1.AgentCancelled
-	(*LedShardsRequest)(nil),      // 94: grantd.rpc.v1.LedShardsRequest
-	(*LedShards)(nil),             // 95: grantd.rpc.v1.LedShards
-	(*ErasureRequest)(nil),        // 96: grantd.rpc.v1.ErasureRequest
-	(*Erasure)(nil),               // 97: grantd.rpc.v1.Erasure
-	nil,                           // 98: grantd.rpc.v1.Token.SecretsEntry
-	nil,                           // 99: grantd.rpc.v1.ImportRequest.VariablesEntry
-	nil,                           // 100: grantd.rpc.v1.ImportRequest.FactsEntry
-	nil,                           // 101: grantd.rpc.v1.ImportRequest.LabelsEntry
-	nil,                           // 102: grantd.rpc.v1.ImportRequest.FurtherSecretsEntry
-	nil,                           // 103: grantd.rpc.v1.ExchangeRequest.LabelsEntry
-	nil,                           // 104: grantd.rpc.v1.ExchangeRequest.VariablesEntry
-	nil,                           // 105: grantd.rpc.v1.Account.VariablesEntry
-	nil,                           // 106: grantd.rpc.v1.Account.FactsEntry
-	nil,                           // 107: grantd.rpc.v1.Account.LabelsEntry
-	nil,                           // 108: grantd.rpc.v1.ListRequest.FactsEntry
-	nil,                           // 109: grantd.rpc.v1.ListRequest.VariablesEntry
-	nil,                           // 110: grantd.rpc.v1.ListRequest.LabelsEntry
-	nil,                           // 111: grantd.rpc.v1.EditRequest.LabelsEntry
-	nil,                           // 112: grantd.rpc.v1.Event.LabelsEntry
-	(*timestamppb.Timestamp)(nil), // 113: google.protobuf.Timestamp
+	(*FitnessRequest)(nil),        // 74: grantd.rpc.v1.FitnessRequest
+	(*Fitness)(nil),               // 75: grantd.rpc.v1.Fitness
+	(*ForwardedRequest)(nil),      // 76: grantd.rpc.v1.ForwardedRequest
+	(*ExportRequest)(nil),         // 77: grantd.rpc.v1.ExportRequest
+	(*Exported)(nil),              // 78: grantd.rpc.v1.Exported
+	(*DeleteRequest)(nil),         // 79: grantd.rpc.v1.DeleteRequest
+	(*Written)(nil),               // 80: grantd.rpc.v1.Written
+	(*JoinRequest)(nil),           // 81: grantd.rpc.v1.JoinRequest
+	(*Joined)(nil),                // 82: grantd.rpc.v1.Joined
+	(*PromiseRequest)(nil),        // 83: grantd.rpc.v1.PromiseRequest
+	(*Promised)(nil),              // 84: grantd.rpc.v1.Promised
+	(*StatusRequest)(nil),         // 85: grantd.rpc.v1.StatusRequest
+	(*Status)(nil),                // 86: grantd.rpc.v1.Status
+	(*GroupStatus)(nil),           // 87: grantd.rpc.v1.GroupStatus
+	(*LogEnd)(nil),                // 88: grantd.rpc.v1.LogEnd
+	(*SnapshotRequest)(nil),       // 89: grantd.rpc.v1.SnapshotRequest
+	(*SnapshotPart)(nil),          // 90: grantd.rpc.v1.SnapshotPart
+	(*CheckRequest)(nil),          // 91: grantd.rpc.v1.CheckRequest
+	(*Checked)(nil),               // 92: grantd.rpc.v1.Checked
+	(*ReadLeasesRequest)(nil),     // 93: grantd.rpc.v1.ReadLeasesRequest
+	(*ReadLeases)(nil),            // 94: grantd.rpc.v1.ReadLeases
+	(*AgentCancelRequest)(nil),    // 95: grantd.rpc.v1.AgentCancelRequest
+	(*AgentCancelled)(nil),        // 96: grantd.rpc.v1.AgentCancelled
+	(*LedShardsRequest)(nil),      // 97: grantd.rpc.v1.LedShardsRequest
+	(*LedShards)(nil),             // 98: grantd.rpc.v1.LedShards
+	(*ErasureRequest)(nil),        // 99: grantd.rpc.v1.ErasureRequest
+	(*Erasure)(nil),               // 100: grantd.rpc.v1.Erasure
+	nil,                           // 101: grantd.rpc.v1.Token.SecretsEntry
+	nil,                           // 102: grantd.rpc.v1.ImportRequest.VariablesEntry
+	nil,                           // 103: grantd.rpc.v1.ImportRequest.FactsEntry
+	nil,                           // 104: grantd.rpc.v1.ImportRequest.LabelsEntry
+	nil,                           // 105: grantd.rpc.v1.ImportRequest.FurtherSecretsEntry
+	nil,                           // 106: grantd.rpc.v1.ExchangeRequest.LabelsEntry
+	nil,                           // 107: grantd.rpc.v1.ExchangeRequest.VariablesEntry
+	nil,                           // 108: grantd.rpc.v1.Account.VariablesEntry
+	nil,                           // 109: grantd.rpc.v1.Account.FactsEntry
+	nil,                           // 110: grantd.rpc.v1.Account.LabelsEntry
+	nil,                           // 111: grantd.rpc.v1.ListRequest.FactsEntry
+	nil,                           // 112: grantd.rpc.v1.ListRequest.VariablesEntry
+	nil,                           // 113: grantd.rpc.v1.ListRequest.LabelsEntry
+	nil,                           // 114: grantd.rpc.v1.EditRequest.LabelsEntry
+	nil,                           // 115: grantd.rpc.v1.Event.LabelsEntry
+	(*timestamppb.Timestamp)(nil), // 116: google.protobuf.Timestamp
 }
 var file_rpc_proto_depIdxs = []int32{
 	4,   // 0: grantd.rpc.v1.Request.hello:type_name -> grantd.rpc.v1.ClientHello
@@ -9326,17 +9546,17 @@ var file_rpc_proto_depIdxs = []int32{
 	32,  // 9: grantd.rpc.v1.Request.list:type_name -> grantd.rpc.v1.ListRequest
 	43,  // 10: grantd.rpc.v1.Request.disconnect_as:type_name -> grantd.rpc.v1.DisconnectRequest
 	15,  // 11: grantd.rpc.v1.Request.narrow_token:type_name -> grantd.rpc.v1.NarrowTokenRequest
-	94,  // 12: grantd.rpc.v1.Request.led_shards:type_name -> grantd.rpc.v1.LedShardsRequest
+	97,  // 12: grantd.rpc.v1.Request.led_shards:type_name -> grantd.rpc.v1.LedShardsRequest
 	34,  // 13: grantd.rpc.v1.Request.shard_page:type_name -> grantd.rpc.v1.ShardPageRequest
 	14,  // 14: grantd.rpc.v1.Request.replica_token:type_name -> grantd.rpc.v1.TokenRequest
 	39,  // 15: grantd.rpc.v1.Request.fate:type_name -> grantd.rpc.v1.FateRequest
 	41,  // 16: grantd.rpc.v1.Request.offer:type_name -> grantd.rpc.v1.OfferRequest
 	60,  // 17: grantd.rpc.v1.Request.kv_put:type_name -> grantd.rpc.v1.PutRequest
-	76,  // 18: grantd.rpc.v1.Request.kv_delete:type_name -> grantd.rpc.v1.DeleteRequest
-	78,  // 19: grantd.rpc.v1.Request.join:type_name -> grantd.rpc.v1.JoinRequest
-	80,  // 20: grantd.rpc.v1.Request.promise:type_name -> grantd.rpc.v1.PromiseRequest
-	80,  // 21: grantd.rpc.v1.Request.release:type_name -> grantd.rpc.v1.PromiseRequest
-	82,  // 22: grantd.rpc.v1.Request.status:type_name -> grantd.rpc.v1.StatusRequest
+	79,  // 18: grantd.rpc.v1.Request.kv_delete:type_name -> grantd.rpc.v1.DeleteRequest
+	81,  // 19: grantd.rpc.v1.Request.join:type_name -> grantd.rpc.v1.JoinRequest
+	83,  // 20: grantd.rpc.v1.Request.promise:type_name -> grantd.rpc.v1.PromiseRequest
+	83,  // 21: grantd.rpc.v1.Request.release:type_name -> grantd.rpc.v1.PromiseRequest
+	85,  // 22: grantd.rpc.v1.Request.status:type_name -> grantd.rpc.v1.StatusRequest
 	61,  // 23: grantd.rpc.v1.Request.kv_tell:type_name -> grantd.rpc.v1.TellRequest
 	63,  // 24: grantd.rpc.v1.Request.outbox:type_name -> grantd.rpc.v1.OutboxRequest
 	52,  // 25: grantd.rpc.v1.Request.handout:type_name -> grantd.rpc.v1.HandoutRequest
@@ -9365,158 +9585,163 @@ var file_rpc_proto_depIdxs = []int32{
 	70,  // 48: grantd.rpc.v1.Request.audit_append:type_name -> grantd.rpc.v1.AuditRequest
 	70,  // 49: grantd.rpc.v1.Request.audit_read:type_name -> grantd.rpc.v1.AuditRequest
 	72,  // 50: grantd.rpc.v1.Request.health:type_name -> grantd.rpc.v1.HealthRequest
-	74,  // 51: grantd.rpc.v1.Request.export:type_name -> grantd.rpc.v1.ExportRequest
-	88,  // 52: grantd.rpc.v1.Request.check:type_name -> grantd.rpc.v1.CheckRequest
+	77,  // 51: grantd.rpc.v1.Request.export:type_name -> grantd.rpc.v1.ExportRequest
+	91,  // 52: grantd.rpc.v1.Request.check:type_name -> grantd.rpc.v1.CheckRequest
 	44,  // 53: grantd.rpc.v1.Request.handover:type_name -> grantd.rpc.v1.HandoverRequest
 	13,  // 54: grantd.rpc.v1.Request.check_credential:type_name -> grantd.rpc.v1.Ref
 	35,  // 55: grantd.rpc.v1.Request.describe:type_name -> grantd.rpc.v1.DescribeRequest
 	13,  // 56: grantd.rpc.v1.Request.retry:type_name -> grantd.rpc.v1.Ref
-	90,  // 57: grantd.rpc.v1.Request.read_leases:type_name -> grantd.rpc.v1.ReadLeasesRequest
-	92,  // 58: grantd.rpc.v1.Request.agent_cancel:type_name -> grantd.rpc.v1.AgentCancelRequest
-	96,  // 59: grantd.rpc.v1.Request.erase:type_name -> grantd.rpc.v1.ErasureRequest
-	96,  // 60: grantd.rpc.v1.Request.revoking_users:type_name -> grantd.rpc.v1.ErasureRequest
-	74,  // 61: grantd.rpc.v1.Request.organisation_users:type_name -> grantd.rpc.v1.ExportRequest
-	5,   // 62: grantd.rpc.v1.Response.hello:type_name -> grantd.rpc.v1.ServerHello
-	9,   // 63: grantd.rpc.v1.Response.go_away:type_name -> grantd.rpc.v1.GoAway
-	8,   // 64: grantd.rpc.v1.Response.pong:type_name -> grantd.rpc.v1.Pong
-	10,  // 65: grantd.rpc.v1.Response.error:type_name -> grantd.rpc.v1.Error
-	17,  // 66: grantd.rpc.v1.Response.token:type_name -> grantd.rpc.v1.Token
-	25,  // 67: grantd.rpc.v1.Response.account:type_name -> grantd.rpc.v1.Account
-	24,  // 68: grantd.rpc.v1.Response.imported:type_name -> grantd.rpc.v1.Imported
-	30,  // 69: grantd.rpc.v1.Response.history:type_name -> grantd.rpc.v1.History
-	33,  // 70: grantd.rpc.v1.Response.page:type_name -> grantd.rpc.v1.Page
-	40,  // 71: grantd.rpc.v1.Response.fate:type_name -> grantd.rpc.v1.Fate
-	42,  // 72: grantd.rpc.v1.Response.taken:type_name -> grantd.rpc.v1.Taken
-	77,  // 73: grantd.rpc.v1.Response.written:type_name -> grantd.rpc.v1.Written
-	79,  // 74: grantd.rpc.v1.Response.joined:type_name -> grantd.rpc.v1.Joined
-	81,  // 75: grantd.rpc.v1.Response.promised:type_name -> grantd.rpc.v1.Promised
-	83,  // 76: grantd.rpc.v1.Response.status:type_name -> grantd.rpc.v1.Status
-	64,  // 77: grantd.rpc.v1.Response.outbox:type_name -> grantd.rpc.v1.Outbox
-	59,  // 78: grantd.rpc.v1.Response.noted:type_name -> grantd.rpc.v1.Noted
-	49,  // 79: grantd.rpc.v1.Response.holders:type_name -> grantd.rpc.v1.Holders
-	51,  // 80: grantd.rpc.v1.Response.users:type_name -> grantd.rpc.v1.Users
-	67,  // 81: grantd.rpc.v1.Response.deliveries:type_name -> grantd.rpc.v1.Deliveries
-	69,  // 82: grantd.rpc.v1.Response.sealed:type_name -> grantd.rpc.v1.Sealed
-	71,  // 83: grantd.rpc.v1.Response.audit:type_name -> grantd.rpc.v1.Audit
-	73,  // 84: grantd.rpc.v1.Response.health:type_name -> grantd.rpc.v1.Health
-	75,  // 85: grantd.rpc.v1.Response.exported:type_name -> grantd.rpc.v1.Exported
-	89,  // 86: grantd.rpc.v1.Response.checked:type_name -> grantd.rpc.v1.Checked
-	22,  // 87: grantd.rpc.v1.Response.exchanged:type_name -> grantd.rpc.v1.Exchanged
-	38,  // 88: grantd.rpc.v1.Response.noticed:type_name -> grantd.rpc.v1.Noticed
-	91,  // 89: grantd.rpc.v1.Response.read_leases:type_name -> grantd.rpc.v1.ReadLeases
-	93,  // 90: grantd.rpc.v1.Response.agent_cancelled:type_name -> grantd.rpc.v1.AgentCancelled
-	97,  // 91: grantd.rpc.v1.Response.erasure:type_name -> grantd.rpc.v1.Erasure
-	95,  // 92: grantd.rpc.v1.Response.led_shards:type_name -> grantd.rpc.v1.LedShards
-	0,   // 93: grantd.rpc.v1.Error.code:type_name -> grantd.rpc.v1.Code
-	12,  // 94: grantd.rpc.v1.Error.unavailable:type_name -> grantd.rpc.v1.Unavailable
-	0,   // 95: grantd.rpc.v1.Error.exact:type_name -> grantd.rpc.v1.Code
-	11,  // 96: grantd.rpc.v1.Error.narrow_refusal:type_name -> grantd.rpc.v1.NarrowRefusal
-	13,  // 97: grantd.rpc.v1.TokenRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 98: grantd.rpc.v1.NarrowTokenRequest.ref:type_name -> grantd.rpc.v1.Ref
-	16,  // 99: grantd.rpc.v1.NarrowTokenRequest.narrowing:type_name -> grantd.rpc.v1.Narrowing
-	113, // 100: grantd.rpc.v1.Token.expires_at:type_name -> google.protobuf.Timestamp
-	18,  // 101: grantd.rpc.v1.Token.api_errors:type_name -> grantd.rpc.v1.APIErrors
-	113, // 102: grantd.rpc.v1.Token.replaces_at:type_name -> google.protobuf.Timestamp
-	16,  // 103: grantd.rpc.v1.Token.narrowing:type_name -> grantd.rpc.v1.Narrowing
-	98,  // 104: grantd.rpc.v1.Token.secrets:type_name -> grantd.rpc.v1.Token.SecretsEntry
-	113, // 105: grantd.rpc.v1.Token.account_changed_at:type_name -> google.protobuf.Timestamp
-	13,  // 106: grantd.rpc.v1.RefreshRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 107: grantd.rpc.v1.ImportRequest.ref:type_name -> grantd.rpc.v1.Ref
-	113, // 108: grantd.rpc.v1.ImportRequest.expires_at:type_name -> google.protobuf.Timestamp
-	99,  // 109: grantd.rpc.v1.ImportRequest.variables:type_name -> grantd.rpc.v1.ImportRequest.VariablesEntry
-	100, // 110: grantd.rpc.v1.ImportRequest.facts:type_name -> grantd.rpc.v1.ImportRequest.FactsEntry
-	113, // 111: grantd.rpc.v1.ImportRequest.refresh_expires_at:type_name -> google.protobuf.Timestamp
-	101, // 112: grantd.rpc.v1.ImportRequest.labels:type_name -> grantd.rpc.v1.ImportRequest.LabelsEntry
-	102, // 113: grantd.rpc.v1.ImportRequest.further_secrets:type_name -> grantd.rpc.v1.ImportRequest.FurtherSecretsEntry
-	13,  // 114: grantd.rpc.v1.ExchangeRequest.ref:type_name -> grantd.rpc.v1.Ref
-	103, // 115: grantd.rpc.v1.ExchangeRequest.labels:type_name -> grantd.rpc.v1.ExchangeRequest.LabelsEntry
-	104, // 116: grantd.rpc.v1.ExchangeRequest.variables:type_name -> grantd.rpc.v1.ExchangeRequest.VariablesEntry
-	25,  // 117: grantd.rpc.v1.Exchanged.account:type_name -> grantd.rpc.v1.Account
-	20,  // 118: grantd.rpc.v1.ImportNewerRequest.import:type_name -> grantd.rpc.v1.ImportRequest
-	25,  // 119: grantd.rpc.v1.Imported.account:type_name -> grantd.rpc.v1.Account
-	13,  // 120: grantd.rpc.v1.Account.ref:type_name -> grantd.rpc.v1.Ref
-	113, // 121: grantd.rpc.v1.Account.expires_at:type_name -> google.protobuf.Timestamp
-	113, // 122: grantd.rpc.v1.Account.refresh_expires_at:type_name -> google.protobuf.Timestamp
-	113, // 123: grantd.rpc.v1.Account.next_refresh_at:type_name -> google.protobuf.Timestamp
-	113, // 124: grantd.rpc.v1.Account.last_refresh_at:type_name -> google.protobuf.Timestamp
-	113, // 125: grantd.rpc.v1.Account.created_at:type_name -> google.protobuf.Timestamp
-	113, // 126: grantd.rpc.v1.Account.updated_at:type_name -> google.protobuf.Timestamp
-	105, // 127: grantd.rpc.v1.Account.variables:type_name -> grantd.rpc.v1.Account.VariablesEntry
-	106, // 128: grantd.rpc.v1.Account.facts:type_name -> grantd.rpc.v1.Account.FactsEntry
-	113, // 129: grantd.rpc.v1.Account.adopted_at:type_name -> google.protobuf.Timestamp
-	113, // 130: grantd.rpc.v1.Account.logins:type_name -> google.protobuf.Timestamp
-	113, // 131: grantd.rpc.v1.Account.credential_expires_at:type_name -> google.protobuf.Timestamp
-	107, // 132: grantd.rpc.v1.Account.labels:type_name -> grantd.rpc.v1.Account.LabelsEntry
-	113, // 133: grantd.rpc.v1.Account.handed_back_at:type_name -> google.protobuf.Timestamp
-	113, // 134: grantd.rpc.v1.Account.handover_since:type_name -> google.protobuf.Timestamp
-	113, // 135: grantd.rpc.v1.Account.checked_at:type_name -> google.protobuf.Timestamp
-	113, // 136: grantd.rpc.v1.Account.refused_since:type_name -> google.protobuf.Timestamp
-	28,  // 137: grantd.rpc.v1.Account.wait:type_name -> grantd.rpc.v1.Wait
-	113, // 138: grantd.rpc.v1.Account.retry_at:type_name -> google.protobuf.Timestamp
-	113, // 139: grantd.rpc.v1.Account.retries_since:type_name -> google.protobuf.Timestamp
-	56,  // 140: grantd.rpc.v1.Account.calls:type_name -> grantd.rpc.v1.Calls
-	26,  // 141: grantd.rpc.v1.Account.holder:type_name -> grantd.rpc.v1.Holder
-	27,  // 142: grantd.rpc.v1.Account.organisations:type_name -> grantd.rpc.v1.Organisation
-	58,  // 143: grantd.rpc.v1.Account.unusable:type_name -> grantd.rpc.v1.Unusable
-	113, // 144: grantd.rpc.v1.Account.refusal_believed_at:type_name -> google.protobuf.Timestamp
-	113, // 145: grantd.rpc.v1.Wait.until:type_name -> google.protobuf.Timestamp
-	13,  // 146: grantd.rpc.v1.HistoryRequest.ref:type_name -> grantd.rpc.v1.Ref
-	31,  // 147: grantd.rpc.v1.History.lines:type_name -> grantd.rpc.v1.Line
-	113, // 148: grantd.rpc.v1.Line.at:type_name -> google.protobuf.Timestamp
-	13,  // 149: grantd.rpc.v1.ListRequest.after:type_name -> grantd.rpc.v1.Ref
-	108, // 150: grantd.rpc.v1.ListRequest.facts:type_name -> grantd.rpc.v1.ListRequest.FactsEntry
-	109, // 151: grantd.rpc.v1.ListRequest.variables:type_name -> grantd.rpc.v1.ListRequest.VariablesEntry
-	110, // 152: grantd.rpc.v1.ListRequest.labels:type_name -> grantd.rpc.v1.ListRequest.LabelsEntry
-	25,  // 153: grantd.rpc.v1.Page.accounts:type_name -> grantd.rpc.v1.Account
-	13,  // 154: grantd.rpc.v1.Page.next:type_name -> grantd.rpc.v1.Ref
-	32,  // 155: grantd.rpc.v1.ShardPageRequest.list:type_name -> grantd.rpc.v1.ListRequest
-	13,  // 156: grantd.rpc.v1.DescribeRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 157: grantd.rpc.v1.NoticeRequest.ref:type_name -> grantd.rpc.v1.Ref
-	113, // 158: grantd.rpc.v1.NoticeRequest.occurred_at:type_name -> google.protobuf.Timestamp
-	13,  // 159: grantd.rpc.v1.ReplacedRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 160: grantd.rpc.v1.FateRequest.ref:type_name -> grantd.rpc.v1.Ref
-	1,   // 161: grantd.rpc.v1.Fate.state:type_name -> grantd.rpc.v1.Fate.State
-	13,  // 162: grantd.rpc.v1.OfferRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 163: grantd.rpc.v1.DisconnectRequest.ref:type_name -> grantd.rpc.v1.Ref
-	113, // 164: grantd.rpc.v1.DisconnectRequest.unless_connected_since:type_name -> google.protobuf.Timestamp
-	13,  // 165: grantd.rpc.v1.HandoverRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 166: grantd.rpc.v1.AdoptRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 167: grantd.rpc.v1.RenameRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 168: grantd.rpc.v1.EditRequest.ref:type_name -> grantd.rpc.v1.Ref
-	111, // 169: grantd.rpc.v1.EditRequest.labels:type_name -> grantd.rpc.v1.EditRequest.LabelsEntry
-	13,  // 170: grantd.rpc.v1.HoldersRequest.but:type_name -> grantd.rpc.v1.Ref
-	13,  // 171: grantd.rpc.v1.HandoutRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 172: grantd.rpc.v1.LinkEndRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 173: grantd.rpc.v1.ScopeRefusalRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 174: grantd.rpc.v1.CallsRequest.ref:type_name -> grantd.rpc.v1.Ref
-	56,  // 175: grantd.rpc.v1.CallsRequest.calls:type_name -> grantd.rpc.v1.Calls
-	57,  // 176: grantd.rpc.v1.Calls.failures:type_name -> grantd.rpc.v1.CallFailure
-	113, // 177: grantd.rpc.v1.Calls.failing_since:type_name -> google.protobuf.Timestamp
-	113, // 178: grantd.rpc.v1.Calls.since:type_name -> google.protobuf.Timestamp
-	113, // 179: grantd.rpc.v1.Calls.succeeded_at:type_name -> google.protobuf.Timestamp
-	113, // 180: grantd.rpc.v1.CallFailure.first_at:type_name -> google.protobuf.Timestamp
-	113, // 181: grantd.rpc.v1.CallFailure.last_at:type_name -> google.protobuf.Timestamp
-	113, // 182: grantd.rpc.v1.CallFailure.ended_at:type_name -> google.protobuf.Timestamp
-	113, // 183: grantd.rpc.v1.Unusable.since:type_name -> google.protobuf.Timestamp
-	60,  // 184: grantd.rpc.v1.TellRequest.put:type_name -> grantd.rpc.v1.PutRequest
-	62,  // 185: grantd.rpc.v1.TellRequest.events:type_name -> grantd.rpc.v1.Event
-	13,  // 186: grantd.rpc.v1.Event.ref:type_name -> grantd.rpc.v1.Ref
-	113, // 187: grantd.rpc.v1.Event.at:type_name -> google.protobuf.Timestamp
-	112, // 188: grantd.rpc.v1.Event.labels:type_name -> grantd.rpc.v1.Event.LabelsEntry
-	65,  // 189: grantd.rpc.v1.Outbox.events:type_name -> grantd.rpc.v1.StoredEvent
-	62,  // 190: grantd.rpc.v1.StoredEvent.event:type_name -> grantd.rpc.v1.Event
-	84,  // 191: grantd.rpc.v1.Status.groups:type_name -> grantd.rpc.v1.GroupStatus
-	85,  // 192: grantd.rpc.v1.GroupStatus.end:type_name -> grantd.rpc.v1.LogEnd
-	10,  // 193: grantd.rpc.v1.SnapshotPart.error:type_name -> grantd.rpc.v1.Error
-	2,   // 194: grantd.rpc.v1.Actors.Exchange:input_type -> grantd.rpc.v1.Request
-	86,  // 195: grantd.rpc.v1.Actors.Snapshot:input_type -> grantd.rpc.v1.SnapshotRequest
-	3,   // 196: grantd.rpc.v1.Actors.Exchange:output_type -> grantd.rpc.v1.Response
-	87,  // 197: grantd.rpc.v1.Actors.Snapshot:output_type -> grantd.rpc.v1.SnapshotPart
-	196, // [196:198] is the sub-list for method output_type
-	194, // [194:196] is the sub-list for method input_type
-	194, // [194:194] is the sub-list for extension type_name
-	194, // [194:194] is the sub-list for extension extendee
-	0,   // [0:194] is the sub-list for field type_name
+	93,  // 57: grantd.rpc.v1.Request.read_leases:type_name -> grantd.rpc.v1.ReadLeasesRequest
+	95,  // 58: grantd.rpc.v1.Request.agent_cancel:type_name -> grantd.rpc.v1.AgentCancelRequest
+	99,  // 59: grantd.rpc.v1.Request.erase:type_name -> grantd.rpc.v1.ErasureRequest
+	99,  // 60: grantd.rpc.v1.Request.revoking_users:type_name -> grantd.rpc.v1.ErasureRequest
+	77,  // 61: grantd.rpc.v1.Request.organisation_users:type_name -> grantd.rpc.v1.ExportRequest
+	74,  // 62: grantd.rpc.v1.Request.fitness:type_name -> grantd.rpc.v1.FitnessRequest
+	13,  // 63: grantd.rpc.v1.Request.replica_account:type_name -> grantd.rpc.v1.Ref
+	76,  // 64: grantd.rpc.v1.Request.forwarded:type_name -> grantd.rpc.v1.ForwardedRequest
+	5,   // 65: grantd.rpc.v1.Response.hello:type_name -> grantd.rpc.v1.ServerHello
+	9,   // 66: grantd.rpc.v1.Response.go_away:type_name -> grantd.rpc.v1.GoAway
+	8,   // 67: grantd.rpc.v1.Response.pong:type_name -> grantd.rpc.v1.Pong
+	10,  // 68: grantd.rpc.v1.Response.error:type_name -> grantd.rpc.v1.Error
+	17,  // 69: grantd.rpc.v1.Response.token:type_name -> grantd.rpc.v1.Token
+	25,  // 70: grantd.rpc.v1.Response.account:type_name -> grantd.rpc.v1.Account
+	24,  // 71: grantd.rpc.v1.Response.imported:type_name -> grantd.rpc.v1.Imported
+	30,  // 72: grantd.rpc.v1.Response.history:type_name -> grantd.rpc.v1.History
+	33,  // 73: grantd.rpc.v1.Response.page:type_name -> grantd.rpc.v1.Page
+	40,  // 74: grantd.rpc.v1.Response.fate:type_name -> grantd.rpc.v1.Fate
+	42,  // 75: grantd.rpc.v1.Response.taken:type_name -> grantd.rpc.v1.Taken
+	80,  // 76: grantd.rpc.v1.Response.written:type_name -> grantd.rpc.v1.Written
+	82,  // 77: grantd.rpc.v1.Response.joined:type_name -> grantd.rpc.v1.Joined
+	84,  // 78: grantd.rpc.v1.Response.promised:type_name -> grantd.rpc.v1.Promised
+	86,  // 79: grantd.rpc.v1.Response.status:type_name -> grantd.rpc.v1.Status
+	64,  // 80: grantd.rpc.v1.Response.outbox:type_name -> grantd.rpc.v1.Outbox
+	59,  // 81: grantd.rpc.v1.Response.noted:type_name -> grantd.rpc.v1.Noted
+	49,  // 82: grantd.rpc.v1.Response.holders:type_name -> grantd.rpc.v1.Holders
+	51,  // 83: grantd.rpc.v1.Response.users:type_name -> grantd.rpc.v1.Users
+	67,  // 84: grantd.rpc.v1.Response.deliveries:type_name -> grantd.rpc.v1.Deliveries
+	69,  // 85: grantd.rpc.v1.Response.sealed:type_name -> grantd.rpc.v1.Sealed
+	71,  // 86: grantd.rpc.v1.Response.audit:type_name -> grantd.rpc.v1.Audit
+	73,  // 87: grantd.rpc.v1.Response.health:type_name -> grantd.rpc.v1.Health
+	78,  // 88: grantd.rpc.v1.Response.exported:type_name -> grantd.rpc.v1.Exported
+	92,  // 89: grantd.rpc.v1.Response.checked:type_name -> grantd.rpc.v1.Checked
+	22,  // 90: grantd.rpc.v1.Response.exchanged:type_name -> grantd.rpc.v1.Exchanged
+	38,  // 91: grantd.rpc.v1.Response.noticed:type_name -> grantd.rpc.v1.Noticed
+	94,  // 92: grantd.rpc.v1.Response.read_leases:type_name -> grantd.rpc.v1.ReadLeases
+	96,  // 93: grantd.rpc.v1.Response.agent_cancelled:type_name -> grantd.rpc.v1.AgentCancelled
+	100, // 94: grantd.rpc.v1.Response.erasure:type_name -> grantd.rpc.v1.Erasure
+	98,  // 95: grantd.rpc.v1.Response.led_shards:type_name -> grantd.rpc.v1.LedShards
+	75,  // 96: grantd.rpc.v1.Response.fitness:type_name -> grantd.rpc.v1.Fitness
+	0,   // 97: grantd.rpc.v1.Error.code:type_name -> grantd.rpc.v1.Code
+	12,  // 98: grantd.rpc.v1.Error.unavailable:type_name -> grantd.rpc.v1.Unavailable
+	0,   // 99: grantd.rpc.v1.Error.exact:type_name -> grantd.rpc.v1.Code
+	11,  // 100: grantd.rpc.v1.Error.narrow_refusal:type_name -> grantd.rpc.v1.NarrowRefusal
+	13,  // 101: grantd.rpc.v1.TokenRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 102: grantd.rpc.v1.NarrowTokenRequest.ref:type_name -> grantd.rpc.v1.Ref
+	16,  // 103: grantd.rpc.v1.NarrowTokenRequest.narrowing:type_name -> grantd.rpc.v1.Narrowing
+	116, // 104: grantd.rpc.v1.Token.expires_at:type_name -> google.protobuf.Timestamp
+	18,  // 105: grantd.rpc.v1.Token.api_errors:type_name -> grantd.rpc.v1.APIErrors
+	116, // 106: grantd.rpc.v1.Token.replaces_at:type_name -> google.protobuf.Timestamp
+	16,  // 107: grantd.rpc.v1.Token.narrowing:type_name -> grantd.rpc.v1.Narrowing
+	101, // 108: grantd.rpc.v1.Token.secrets:type_name -> grantd.rpc.v1.Token.SecretsEntry
+	116, // 109: grantd.rpc.v1.Token.account_changed_at:type_name -> google.protobuf.Timestamp
+	13,  // 110: grantd.rpc.v1.RefreshRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 111: grantd.rpc.v1.ImportRequest.ref:type_name -> grantd.rpc.v1.Ref
+	116, // 112: grantd.rpc.v1.ImportRequest.expires_at:type_name -> google.protobuf.Timestamp
+	102, // 113: grantd.rpc.v1.ImportRequest.variables:type_name -> grantd.rpc.v1.ImportRequest.VariablesEntry
+	103, // 114: grantd.rpc.v1.ImportRequest.facts:type_name -> grantd.rpc.v1.ImportRequest.FactsEntry
+	116, // 115: grantd.rpc.v1.ImportRequest.refresh_expires_at:type_name -> google.protobuf.Timestamp
+	104, // 116: grantd.rpc.v1.ImportRequest.labels:type_name -> grantd.rpc.v1.ImportRequest.LabelsEntry
+	105, // 117: grantd.rpc.v1.ImportRequest.further_secrets:type_name -> grantd.rpc.v1.ImportRequest.FurtherSecretsEntry
+	13,  // 118: grantd.rpc.v1.ExchangeRequest.ref:type_name -> grantd.rpc.v1.Ref
+	106, // 119: grantd.rpc.v1.ExchangeRequest.labels:type_name -> grantd.rpc.v1.ExchangeRequest.LabelsEntry
+	107, // 120: grantd.rpc.v1.ExchangeRequest.variables:type_name -> grantd.rpc.v1.ExchangeRequest.VariablesEntry
+	25,  // 121: grantd.rpc.v1.Exchanged.account:type_name -> grantd.rpc.v1.Account
+	20,  // 122: grantd.rpc.v1.ImportNewerRequest.import:type_name -> grantd.rpc.v1.ImportRequest
+	25,  // 123: grantd.rpc.v1.Imported.account:type_name -> grantd.rpc.v1.Account
+	13,  // 124: grantd.rpc.v1.Account.ref:type_name -> grantd.rpc.v1.Ref
+	116, // 125: grantd.rpc.v1.Account.expires_at:type_name -> google.protobuf.Timestamp
+	116, // 126: grantd.rpc.v1.Account.refresh_expires_at:type_name -> google.protobuf.Timestamp
+	116, // 127: grantd.rpc.v1.Account.next_refresh_at:type_name -> google.protobuf.Timestamp
+	116, // 128: grantd.rpc.v1.Account.last_refresh_at:type_name -> google.protobuf.Timestamp
+	116, // 129: grantd.rpc.v1.Account.created_at:type_name -> google.protobuf.Timestamp
+	116, // 130: grantd.rpc.v1.Account.updated_at:type_name -> google.protobuf.Timestamp
+	108, // 131: grantd.rpc.v1.Account.variables:type_name -> grantd.rpc.v1.Account.VariablesEntry
+	109, // 132: grantd.rpc.v1.Account.facts:type_name -> grantd.rpc.v1.Account.FactsEntry
+	116, // 133: grantd.rpc.v1.Account.adopted_at:type_name -> google.protobuf.Timestamp
+	116, // 134: grantd.rpc.v1.Account.logins:type_name -> google.protobuf.Timestamp
+	116, // 135: grantd.rpc.v1.Account.credential_expires_at:type_name -> google.protobuf.Timestamp
+	110, // 136: grantd.rpc.v1.Account.labels:type_name -> grantd.rpc.v1.Account.LabelsEntry
+	116, // 137: grantd.rpc.v1.Account.handed_back_at:type_name -> google.protobuf.Timestamp
+	116, // 138: grantd.rpc.v1.Account.handover_since:type_name -> google.protobuf.Timestamp
+	116, // 139: grantd.rpc.v1.Account.checked_at:type_name -> google.protobuf.Timestamp
+	116, // 140: grantd.rpc.v1.Account.refused_since:type_name -> google.protobuf.Timestamp
+	28,  // 141: grantd.rpc.v1.Account.wait:type_name -> grantd.rpc.v1.Wait
+	116, // 142: grantd.rpc.v1.Account.retry_at:type_name -> google.protobuf.Timestamp
+	116, // 143: grantd.rpc.v1.Account.retries_since:type_name -> google.protobuf.Timestamp
+	56,  // 144: grantd.rpc.v1.Account.calls:type_name -> grantd.rpc.v1.Calls
+	26,  // 145: grantd.rpc.v1.Account.holder:type_name -> grantd.rpc.v1.Holder
+	27,  // 146: grantd.rpc.v1.Account.organisations:type_name -> grantd.rpc.v1.Organisation
+	58,  // 147: grantd.rpc.v1.Account.unusable:type_name -> grantd.rpc.v1.Unusable
+	116, // 148: grantd.rpc.v1.Account.refusal_believed_at:type_name -> google.protobuf.Timestamp
+	116, // 149: grantd.rpc.v1.Wait.until:type_name -> google.protobuf.Timestamp
+	13,  // 150: grantd.rpc.v1.HistoryRequest.ref:type_name -> grantd.rpc.v1.Ref
+	31,  // 151: grantd.rpc.v1.History.lines:type_name -> grantd.rpc.v1.Line
+	116, // 152: grantd.rpc.v1.Line.at:type_name -> google.protobuf.Timestamp
+	13,  // 153: grantd.rpc.v1.ListRequest.after:type_name -> grantd.rpc.v1.Ref
+	111, // 154: grantd.rpc.v1.ListRequest.facts:type_name -> grantd.rpc.v1.ListRequest.FactsEntry
+	112, // 155: grantd.rpc.v1.ListRequest.variables:type_name -> grantd.rpc.v1.ListRequest.VariablesEntry
+	113, // 156: grantd.rpc.v1.ListRequest.labels:type_name -> grantd.rpc.v1.ListRequest.LabelsEntry
+	25,  // 157: grantd.rpc.v1.Page.accounts:type_name -> grantd.rpc.v1.Account
+	13,  // 158: grantd.rpc.v1.Page.next:type_name -> grantd.rpc.v1.Ref
+	32,  // 159: grantd.rpc.v1.ShardPageRequest.list:type_name -> grantd.rpc.v1.ListRequest
+	13,  // 160: grantd.rpc.v1.DescribeRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 161: grantd.rpc.v1.NoticeRequest.ref:type_name -> grantd.rpc.v1.Ref
+	116, // 162: grantd.rpc.v1.NoticeRequest.occurred_at:type_name -> google.protobuf.Timestamp
+	13,  // 163: grantd.rpc.v1.ReplacedRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 164: grantd.rpc.v1.FateRequest.ref:type_name -> grantd.rpc.v1.Ref
+	1,   // 165: grantd.rpc.v1.Fate.state:type_name -> grantd.rpc.v1.Fate.State
+	13,  // 166: grantd.rpc.v1.OfferRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 167: grantd.rpc.v1.DisconnectRequest.ref:type_name -> grantd.rpc.v1.Ref
+	116, // 168: grantd.rpc.v1.DisconnectRequest.unless_connected_since:type_name -> google.protobuf.Timestamp
+	13,  // 169: grantd.rpc.v1.HandoverRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 170: grantd.rpc.v1.AdoptRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 171: grantd.rpc.v1.RenameRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 172: grantd.rpc.v1.EditRequest.ref:type_name -> grantd.rpc.v1.Ref
+	114, // 173: grantd.rpc.v1.EditRequest.labels:type_name -> grantd.rpc.v1.EditRequest.LabelsEntry
+	13,  // 174: grantd.rpc.v1.HoldersRequest.but:type_name -> grantd.rpc.v1.Ref
+	13,  // 175: grantd.rpc.v1.HandoutRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 176: grantd.rpc.v1.LinkEndRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 177: grantd.rpc.v1.ScopeRefusalRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 178: grantd.rpc.v1.CallsRequest.ref:type_name -> grantd.rpc.v1.Ref
+	56,  // 179: grantd.rpc.v1.CallsRequest.calls:type_name -> grantd.rpc.v1.Calls
+	57,  // 180: grantd.rpc.v1.Calls.failures:type_name -> grantd.rpc.v1.CallFailure
+	116, // 181: grantd.rpc.v1.Calls.failing_since:type_name -> google.protobuf.Timestamp
+	116, // 182: grantd.rpc.v1.Calls.since:type_name -> google.protobuf.Timestamp
+	116, // 183: grantd.rpc.v1.Calls.succeeded_at:type_name -> google.protobuf.Timestamp
+	116, // 184: grantd.rpc.v1.CallFailure.first_at:type_name -> google.protobuf.Timestamp
+	116, // 185: grantd.rpc.v1.CallFailure.last_at:type_name -> google.protobuf.Timestamp
+	116, // 186: grantd.rpc.v1.CallFailure.ended_at:type_name -> google.protobuf.Timestamp
+	116, // 187: grantd.rpc.v1.Unusable.since:type_name -> google.protobuf.Timestamp
+	60,  // 188: grantd.rpc.v1.TellRequest.put:type_name -> grantd.rpc.v1.PutRequest
+	62,  // 189: grantd.rpc.v1.TellRequest.events:type_name -> grantd.rpc.v1.Event
+	13,  // 190: grantd.rpc.v1.Event.ref:type_name -> grantd.rpc.v1.Ref
+	116, // 191: grantd.rpc.v1.Event.at:type_name -> google.protobuf.Timestamp
+	115, // 192: grantd.rpc.v1.Event.labels:type_name -> grantd.rpc.v1.Event.LabelsEntry
+	65,  // 193: grantd.rpc.v1.Outbox.events:type_name -> grantd.rpc.v1.StoredEvent
+	62,  // 194: grantd.rpc.v1.StoredEvent.event:type_name -> grantd.rpc.v1.Event
+	2,   // 195: grantd.rpc.v1.ForwardedRequest.request:type_name -> grantd.rpc.v1.Request
+	87,  // 196: grantd.rpc.v1.Status.groups:type_name -> grantd.rpc.v1.GroupStatus
+	88,  // 197: grantd.rpc.v1.GroupStatus.end:type_name -> grantd.rpc.v1.LogEnd
+	10,  // 198: grantd.rpc.v1.SnapshotPart.error:type_name -> grantd.rpc.v1.Error
+	2,   // 199: grantd.rpc.v1.Actors.Exchange:input_type -> grantd.rpc.v1.Request
+	89,  // 200: grantd.rpc.v1.Actors.Snapshot:input_type -> grantd.rpc.v1.SnapshotRequest
+	3,   // 201: grantd.rpc.v1.Actors.Exchange:output_type -> grantd.rpc.v1.Response
+	90,  // 202: grantd.rpc.v1.Actors.Snapshot:output_type -> grantd.rpc.v1.SnapshotPart
+	201, // [201:203] is the sub-list for method output_type
+	199, // [199:201] is the sub-list for method input_type
+	199, // [199:199] is the sub-list for extension type_name
+	199, // [199:199] is the sub-list for extension extendee
+	0,   // [0:199] is the sub-list for field type_name
 }
 
 func init() { file_rpc_proto_init() }
@@ -9587,6 +9812,9 @@ func file_rpc_proto_init() {
 		(*Request_Erase)(nil),
 		(*Request_RevokingUsers)(nil),
 		(*Request_OrganisationUsers)(nil),
+		(*Request_Fitness)(nil),
+		(*Request_ReplicaAccount)(nil),
+		(*Request_Forwarded)(nil),
 	}
 	file_rpc_proto_msgTypes[1].OneofWrappers = []any{
 		(*Response_Hello)(nil),
@@ -9620,6 +9848,7 @@ func file_rpc_proto_init() {
 		(*Response_AgentCancelled)(nil),
 		(*Response_Erasure)(nil),
 		(*Response_LedShards)(nil),
+		(*Response_Fitness)(nil),
 	}
 	file_rpc_proto_msgTypes[17].OneofWrappers = []any{}
 	file_rpc_proto_msgTypes[23].OneofWrappers = []any{}
@@ -9633,7 +9862,7 @@ func file_rpc_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_rpc_proto_rawDesc), len(file_rpc_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   111,
+			NumMessages:   114,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -2470,6 +2470,14 @@ export type Node = {
   version: string
   /** The number of raft groups that the node cannot lead yet, because its disk is a copy or was restored from a snapshot. */
   catching_up?: number
+  /** The node's availability zone, if it names one. */
+  zone?: string
+  /** True if an operator has drained the node. */
+  drained?: boolean
+  /** Why the node is unfit to lead and to serve: it is drained, its disk is slow, its clock is wrong, or it cannot reach other nodes or providers. A node that is fit does not have this field. */
+  unfit?: ("drained" | "disk" | "clock" | "peers" | "providers")
+  /** True if the node is set aside because it is unfit. It then leads no shards, is not ready, and forwards requests to other nodes. An unfit node stays in service while the cluster cannot spare it. */
+  set_aside?: boolean
 }
 
 /** The progress of a node's removal. */

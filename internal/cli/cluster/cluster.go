@@ -20,7 +20,7 @@ func Command() command.Command {
 	var asJSON, shards bool
 	return command.Command{
 		Name:  "cluster",
-		Short: "show the nodes and their shards, prepare a new cluster, or remove a node",
+		Short: "show the nodes and their shards, prepare a new cluster, or drain or remove a node",
 		Flags: func(fs *flag.FlagSet) {
 			fs.BoolVar(&shards, "shards", false, "also list the shards")
 			flags.JSON(fs, &asJSON)
@@ -35,18 +35,20 @@ func Command() command.Command {
 			}
 			return showCluster(in, state, shards)
 		},
-		Sub: []command.Command{clusterInit(), clusterRemove(), clusterCheck()},
+		Sub: []command.Command{clusterInit(), clusterDrain(), clusterRemove(), clusterCheck()},
 	}
 }
 
 func showCluster(in *command.Input, c wire.Cluster, shards bool) error {
-	t := output.NewTable(in.Stdout, "NODE", "ADDRESS", "STATE", "SHARDS OWNED", "VERSION")
+	header := []string{"NODE", "ADDRESS", "STATE", "SHARDS OWNED", "VERSION"}
+	hasZones := slices.ContainsFunc(c.Nodes, func(n wire.Node) bool { return n.Zone != "" })
+	if hasZones {
+		header = append(header, "ZONE")
+	}
+	t := output.NewTable(in.Stdout, header...)
 	for _, n := range c.Nodes {
-		state := n.State
-		if n.CatchingUp > 0 {
-			state += ", old disk catches up"
-		}
-		t.Row(n.ID, n.Addr, state, strconv.Itoa(n.ShardsOwned), n.Version)
+		row := []string{n.ID, n.Addr, stateOf(n), strconv.Itoa(n.ShardsOwned), n.Version, n.Zone}
+		t.Row(row[:len(header)]...)
 	}
 	if err := t.Flush(); err != nil || !shards {
 		return err
@@ -59,6 +61,22 @@ func showCluster(in *command.Input, c wire.Cluster, shards bool) error {
 		t.Row(strconv.Itoa(s.ID), s.Owner, strconv.FormatUint(s.Term, 10), output.Join(s.Replicas), behind(s))
 	}
 	return t.Flush()
+}
+
+func stateOf(n wire.Node) string {
+	state := n.State
+	if n.CatchingUp > 0 {
+		state += ", old disk catches up"
+	}
+	switch {
+	case n.SetAside:
+		state += ", set aside (" + n.Unfit + ")"
+	case n.Drained:
+		state += ", drained"
+	case n.Unfit != "":
+		state += ", unfit (" + n.Unfit + ")"
+	}
+	return state
 }
 
 // behind lists the replicas that have still to apply entries of the log, with their number.

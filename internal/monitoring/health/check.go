@@ -14,7 +14,9 @@ type Facts struct {
 	// Quiet is when the cluster was restored, if it asks providers nothing since; zero: it does.
 	Quiet time.Time
 	// Away are the nodes of the cluster that do not run, or cannot be reached.
-	Away []string
+	Away          []string
+	Unfit         []Unfit
+	CriticalZones []CriticalZone
 	// Downgraded are the nodes that have gone back to a version with fewer features.
 	Downgraded []string
 	// Shards is the number of shards, and Ownerless how many of them have no owner.
@@ -84,7 +86,7 @@ type Finding struct {
 // function, with a new value for Finding.Check, a section in docs/monitoring.md, an alert on the
 // metric grantd_findings in deploy/prometheus, and a row in internal/web/dashboard/findings.go.
 var checks = []func(*Facts) []Finding{
-	checkQuiet, checkQuorum, checkNodes, checkHeld, checkHeldResources, checkDamage, checkVersions, checkMisconfigured, checkPaused, checkOutgoingProxy, checkProviders, checkAdoptions, checkHandBacks, checkIncidents, checkNeedsReauth, checkUnusable, checkCredentials, checkDisks, checkCertificates, checkClientSecrets, checkLate, checkWebhooks, checkKEK, checkBackup, checkRotation, checkPurges, checkEnding, checkEntries,
+	checkQuiet, checkQuorum, checkNodes, checkUnfit, checkHeld, checkHeldResources, checkDamage, checkVersions, checkMisconfigured, checkPaused, checkOutgoingProxy, checkProviders, checkAdoptions, checkHandBacks, checkIncidents, checkNeedsReauth, checkUnusable, checkCredentials, checkDisks, checkCertificates, checkClientSecrets, checkLate, checkWebhooks, checkKEK, checkBackup, checkRotation, checkPurges, checkZones, checkEnding, checkEntries,
 }
 
 // Check returns what needs a person, the most urgent first.

@@ -56,6 +56,9 @@ func Cluster(m *member.Member, routed *route.Counters) Figures {
 	f.add(prometheus.GaugeValue, "certificate_expiry_timestamp_seconds", "Time at which this node's cluster certificate expires, in seconds since 1970.", func() float64 {
 		return float64(m.CertificateExpires().Unix())
 	})
+	f.add(prometheus.CounterValue, "leader_changes_total", "Times that this node has become the leader of a raft group. The sum over all nodes counts the changes of leaders.", func() float64 {
+		return float64(m.Host().LeadershipGains())
+	})
 	f = append(f, tokenReadFigures(routed)...)
 	f.add(prometheus.CounterValue, "read_lease_timeouts_total", "Times that the writes of a shard which this node leads waited until another node's read lease had expired, because that node did not store them.", func() float64 {
 		return float64(m.Host().ReadLeaseTimeouts())

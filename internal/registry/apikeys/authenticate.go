@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"crypto/subtle"
 	"strings"
-	"time"
 
 	"github.com/grantd/grantd/internal/registry/access"
 )
@@ -54,12 +53,12 @@ func (st *Store) authenticateStored(presented string) (*access.Key, bool) {
 	isAdmin := subtle.ConstantTimeCompare(hash[:], admin.hash[:]) == 1
 	isPrevious := subtle.ConstantTimeCompare(hash[:], previous.hash[:]) == 1
 	switch {
-	case isKey && (!isAdmin || k.works(time.Now())): // A value that no longer works must not hide the admin key.
-		return &k.Key, k.works(time.Now()) && st.jobs.Admits(&k.Key)
+	case isKey && (!isAdmin || k.works(st.now())): // A value that no longer works must not hide the admin key.
+		return &k.Key, k.works(st.now()) && st.jobs.Admits(&k.Key)
 	case isAdmin:
 		return &admin.Key, true
 	case isPrevious:
-		return &previous.Key, !previous.Expired(time.Now())
+		return &previous.Key, !previous.Expired(st.now())
 	}
 	return nil, false
 }

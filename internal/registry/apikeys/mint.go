@@ -107,7 +107,7 @@ func (st *Store) authenticateMinted(presented string) (*access.Key, bool) {
 		return nil, false
 	}
 	k, ok := st.mintedKey(&claims)
-	if !ok || k.Expired(time.Now()) || !st.jobs.Admits(k) {
+	if !ok || k.Expired(st.now()) || !st.jobs.Admits(k) {
 		return nil, false
 	}
 	// The deletion of a tenant removes its stored keys, but this key's parent may be for all tenants.

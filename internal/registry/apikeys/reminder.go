@@ -6,7 +6,6 @@ import (
 	"encoding/base64"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/grantd/grantd/internal/registry/access"
 )
@@ -30,7 +29,7 @@ func (st *Store) Recall(reminder string) (k *access.Key, ok bool) {
 		entries = append(entries, st.keyToCompare(PreviousAdminKeyID))
 	}
 	for _, entry := range entries {
-		if subtle.ConstantTimeCompare([]byte(fingerprint(entry.hash, entry.Epoch)), []byte(print)) == 1 && entry.works(time.Now()) {
+		if subtle.ConstantTimeCompare([]byte(fingerprint(entry.hash, entry.Epoch)), []byte(print)) == 1 && entry.works(st.now()) {
 			return &entry.Key, true
 		}
 	}

@@ -26,6 +26,7 @@ type Store struct {
 	sealer    registry.Sealer
 	jobs      *jobs.Store
 	withdrawn *withdrawn.Store
+	now       func() time.Time
 
 	keys         registry.Table[keyEntry]
 	declaredKeys sync.Map  // hash -> *keyEntry, for the present and the previous value
@@ -37,10 +38,14 @@ type Store struct {
 	}
 }
 
-// New returns a Store. It is empty until the cache starts with its [Store.Kinds].
-func New(cache *registry.Cache, sealer registry.Sealer, deletions *jobs.Store) *Store {
-	return &Store{kv: cache.KV(), cache: cache, sealer: sealer, jobs: deletions, withdrawn: withdrawn.New(cache.KV()), noKey: randomKey()}
+// New returns a Store. It is empty until the cache starts with its [Store.Kinds]. now returns the time by which
+// keys expire.
+func New(cache *registry.Cache, sealer registry.Sealer, deletions *jobs.Store, now func() time.Time) *Store {
+	return &Store{kv: cache.KV(), cache: cache, sealer: sealer, jobs: deletions, withdrawn: withdrawn.New(cache.KV()), noKey: randomKey(), now: now}
 }
+
+// Now returns the time by which keys expire.
+func (st *Store) Now() time.Time { return st.now() }
 
 // Kinds returns the records that the store keeps in memory. The history comes first, because it decides which
 // admin key counts.

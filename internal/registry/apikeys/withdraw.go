@@ -154,7 +154,7 @@ const (
 // dropExpiredKeys removes some of the expired keys. A key that cannot be removed now is
 // tried again another time: it no longer gives access.
 func (st *Store) dropExpiredKeys(ctx context.Context, tenant string) {
-	now := time.Now()
+	now := st.now()
 	left := dropAtOnce
 	needsRoom := st.checkRoomForKey(tenant) != nil
 	for k := range st.keys.Values() {

@@ -40,6 +40,8 @@ type Config struct {
 	Catalog *catalog.Catalog
 	Sealer  registry.Sealer
 	Logger  *slog.Logger
+	// Now returns the time by which API keys expire; nil: time.Now.
+	Now func() time.Time
 	// Changed and ClientLeft may be nil; see [integrations.Config].
 	Changed    func(id string)
 	ClientLeft func(old *integration.Integration)
@@ -81,7 +83,10 @@ func Open(c Config) (*Set, error) {
 		log:          c.Logger,
 	}
 	s.Jobs = jobs.New(s.cache, s.Signing)
-	s.Keys = apikeys.New(s.cache, c.Sealer, s.Jobs)
+	if c.Now == nil {
+		c.Now = time.Now
+	}
+	s.Keys = apikeys.New(s.cache, c.Sealer, s.Jobs, c.Now)
 	s.KeyUses = apikeys.NewUses(s.Keys, c.Logger)
 	s.Webhooks = webhooks.New(s.cache, c.Sealer, s.Jobs)
 	s.Integrations = integrations.New(integrations.Config{

@@ -58,6 +58,8 @@ var deeds = map[string]string{
 	"PUT /v1/providers/{id}":                            "Saved a provider",
 	"DELETE /v1/providers/{id}":                         "Deleted a provider",
 	"DELETE /v1/cluster/nodes/{id}":                     "Removed a node",
+	"POST /v1/cluster/nodes/{id}/drain":                 "Drained a node",
+	"DELETE /v1/cluster/nodes/{id}/drain":               "Put a drained node back into service",
 	"POST /v1/takeover":                                 "Took over from the original cluster",
 	"POST /v1/seal/rotate":                              "Rotated sealing keys",
 	"POST /v1/seal/rewrap":                              "Changed the key-encryption key",

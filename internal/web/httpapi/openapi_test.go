@@ -388,6 +388,13 @@ func TestAnswersFollowTheDocument(t *testing.T) {
 	do("POST", "/v1/seal/rewrap", apitest.AdminKey, `{"to":"file://"}`)
 	do("POST", "/v1/seal/rewrap", apitest.AdminKey, `{"to":"file://kek.json","finish":true}`)
 	do("DELETE", "/v1/cluster/nodes/none", apitest.AdminKey, "")
+	for _, node := range []string{"n1", "n2", "none"} {
+		do("POST", "/v1/cluster/nodes/"+node+"/drain", apitest.AdminKey, "")
+		do("DELETE", "/v1/cluster/nodes/"+node+"/drain", apitest.AdminKey, "")
+	}
+	for _, profile := range []string{"heap", "cmdline", "profile?seconds=0"} {
+		do("GET", "/v1/debug/pprof/"+profile, apitest.AdminKey, "")
+	}
 	do("DELETE", "/v1/cluster/nodes/a%2Fb", apitest.AdminKey, "")
 	do("GET", "/v1/seal/keys", apitest.AdminKey, "")
 	do("GET", "/v1/seal/keys?tenant=nobody", apitest.AdminKey, "")

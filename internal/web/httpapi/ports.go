@@ -23,6 +23,7 @@ import (
 	"github.com/grantd/grantd/internal/registry/offboarding"
 	"github.com/grantd/grantd/internal/registry/stores"
 	"github.com/grantd/grantd/internal/web/dashboard/batch"
+	"github.com/grantd/grantd/internal/web/forwarding"
 	"github.com/grantd/grantd/internal/web/signin"
 	"github.com/grantd/grantd/wire"
 )
@@ -106,6 +107,9 @@ type Offboarding interface {
 	DeleteUser(ctx context.Context, tenant, user, by string, again bool) (jobs.Job, error)
 }
 
+// ErrNodeNeeded means that the cluster cannot spare a node that is to be drained.
+var ErrNodeNeeded = errors.New("too few nodes would remain in service")
+
 // ErrLastNode means that a node is the only one and cannot be removed.
 var ErrLastNode = errors.New("the last node of a cluster cannot be removed")
 
@@ -150,6 +154,10 @@ type Deps struct {
 	// returns its progress; later calls return the progress of the same removal.
 	// model.ErrNotFound: no such node; ErrLastNode: there is no other one.
 	RemoveNode func(ctx context.Context, id string) (wire.NodeRemoval, error)
+	// SetDrained drains a node, or puts it back into service. model.ErrNotFound: no such node; or ErrNodeNeeded.
+	SetDrained func(ctx context.Context, id string, drained bool) error
+	// Forwarder has other nodes answer while this one is set aside; nil: the node has no cluster.
+	Forwarder *forwarding.Forwarder
 	// LastTakeover returns wire.SigningKeyList.Takeover.
 	LastTakeover func() uint64
 	// Quiet reports whether the cluster is a restored copy that asks providers nothing.

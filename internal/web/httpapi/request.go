@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"net/url"
 	"runtime"
 	"runtime/debug"
 	"strconv"
@@ -33,6 +34,8 @@ type request struct {
 
 	caller      func() (*access.Key, bool) // see serveFor
 	hadBasePath bool                       // it has been cut from the path of r
+	receivedURL *url.URL                   // with the base path
+	isForwarded bool                       // another node answers, counts and logs the request
 
 	span   trace.Span // nil: the request is not traced
 	route  *route     // nil: no path matched
@@ -77,8 +80,9 @@ func (a *api) ServeHTTP(w http.ResponseWriter, r *http.Request) { a.serveFor(nil
 // itself must have a key.
 func (a *api) serveFor(caller func() (*access.Key, bool), w http.ResponseWriter, r *http.Request) {
 	start := time.Now()
+	receivedURL := r.URL
 	r, hadBasePath := a.cutBasePath(r)
-	req := &request{ResponseWriter: w, a: a, r: r, caller: caller, hadBasePath: hadBasePath}
+	req := &request{ResponseWriter: w, a: a, r: r, caller: caller, hadBasePath: hadBasePath, receivedURL: receivedURL}
 	req.id[0] = requestIDOf(r.Header.Get(headerRequestID))
 	w.Header()[headerRequestID] = req.id[:]
 	req.ctx.id = req.id[0]
@@ -99,6 +103,9 @@ func (req *request) fromDashboard() bool { return req.caller != nil }
 // serve authenticates and runs the route.
 func (req *request) serve(rt *route) {
 	req.route = rt
+	if req.forwardIfSetAside() {
+		return
+	}
 	if rt.session {
 		allowPages(req.Header())
 	}
@@ -155,16 +162,22 @@ func (req *request) finish(start time.Time) {
 	if v := recover(); v != nil {
 		abort = req.panicked(v)
 	}
-	elapsed := time.Since(start)
+	if !req.isForwarded {
+		req.record(time.Since(start))
+	}
+	if abort {
+		panic(http.ErrAbortHandler)
+	}
+}
+
+// record writes a request into the metrics, the logs and the trace.
+func (req *request) record(elapsed time.Duration) {
 	req.a.metrics.observe(req.route, req.status, elapsed)
 	if req.route != nil && req.route.audit && req.key != nil && req.status/100 == 2 && !req.tried {
 		req.changed()
 	}
 	req.access(elapsed)
 	req.endSpan()
-	if abort {
-		panic(http.ErrAbortHandler)
-	}
 }
 
 // panicked logs a panic and answers it if possible. Otherwise it reports that the

@@ -24,7 +24,11 @@ type route struct {
 	// outside routes send something to providers or receivers of webhooks. A quiet cluster
 	// refuses them.
 	outside bool
-	handle  func(*request) error
+	// local routes are about the node that is asked, so it answers them even while it is set aside.
+	local bool
+	// readsToken routes have no other effect, so a node answers them itself if it has forwarded them in vain.
+	readsToken bool
+	handle     func(*request) error
 
 	metrics *routeMetrics // set when the mux is made
 }
@@ -52,7 +56,7 @@ func (a *api) routes() []*route {
 		{method: "GET", path: "/v1/accounts/{tenant}/{account}", handle: a.getAccount},
 		{method: "PATCH", path: "/v1/accounts/{tenant}/{account}", audit: true, handle: a.changeAccount},
 		{method: "DELETE", path: "/v1/accounts/{tenant}/{account}", audit: true, handle: a.disconnect},
-		{method: "GET", path: "/v1/accounts/{tenant}/{account}/token", handle: offeringLink(a.token)},
+		{method: "GET", path: "/v1/accounts/{tenant}/{account}/token", readsToken: true, handle: offeringLink(a.token)},
 		{method: "POST", path: "/v1/accounts/{tenant}/{account}/refresh", handle: offeringLink(a.refresh)},
 		{method: "GET", path: "/v1/accounts/{tenant}/{account}/narrow-token", handle: offeringLink(a.narrowToken)},
 		{method: "POST", path: "/v1/accounts/{tenant}/{account}/narrow-token", handle: offeringLink(a.narrowToken)},
@@ -83,8 +87,8 @@ func (a *api) routes() []*route {
 		{method: "GET", path: mcpPath, outside: true, handle: a.serveMCP},
 		{method: "DELETE", path: mcpPath, outside: true, handle: a.serveMCP},
 
-		{method: anyMethod, path: "/v1/authz/{tenant}/{account}", handle: a.authorization},
-		{method: anyMethod, path: "/v1/authz/{tenant}/{account}/{path...}", handle: a.authorization},
+		{method: anyMethod, path: "/v1/authz/{tenant}/{account}", readsToken: true, handle: a.authorization},
+		{method: anyMethod, path: "/v1/authz/{tenant}/{account}/{path...}", readsToken: true, handle: a.authorization},
 
 		{method: "GET", path: "/v1/events", handle: a.events},
 		{method: "POST", path: "/v1/links", audit: true, outside: true, handle: a.createLink},
@@ -148,6 +152,9 @@ func (a *api) routes() []*route {
 		{method: "GET", path: "/v1/status", handle: a.status},
 		{method: "GET", path: "/v1/cluster", handle: a.cluster},
 		{method: "DELETE", path: "/v1/cluster/nodes/{id}", audit: true, handle: a.removeNode},
+		{method: "POST", path: "/v1/cluster/nodes/{id}/drain", audit: true, handle: a.drainNode},
+		{method: "DELETE", path: "/v1/cluster/nodes/{id}/drain", audit: true, handle: a.drainNode},
+		{method: "GET", path: "/v1/debug/pprof/{name}", local: true, handle: a.runtimeProfile},
 		{method: "POST", path: "/v1/takeover", audit: true, handle: a.takeOver},
 		{method: "GET", path: "/v1/seal/keys", handle: a.sealKeys},
 		{method: "POST", path: "/v1/seal/rotate", audit: true, handle: a.rotateSealKeys},
@@ -173,9 +180,9 @@ func (a *api) routes() []*route {
 		{method: "GET", path: "/v1/audit/entries", handle: a.searchAudit},
 		{method: "POST", path: "/v1/audit/verify", handle: a.verifyAudit},
 
-		{method: "GET", path: "/metrics", open: true, handle: a.serveMetrics},
-		{method: "GET", path: "/livez", open: true, handle: a.live},
-		{method: "GET", path: "/readyz", open: true, handle: a.ready},
+		{method: "GET", path: "/metrics", open: true, local: true, handle: a.serveMetrics},
+		{method: "GET", path: "/livez", open: true, local: true, handle: a.live},
+		{method: "GET", path: "/readyz", open: true, local: true, handle: a.ready},
 		{method: "GET", path: "/openapi.json", open: true, handle: a.openAPI},
 		{method: "GET", path: "/llms.txt", open: true, handle: a.manualIndex},
 		{method: "GET", path: "/docs/{path...}", open: true, handle: a.manualPage},

@@ -163,6 +163,9 @@ func TestKeyOfSomeAccountsCannotChangeSharedThings(t *testing.T) {
 		{"DELETE", "/v1/providers/mine", ""},
 		{"GET", "/v1/cluster", ""},
 		{"DELETE", "/v1/cluster/nodes/n2", ""},
+		{"POST", "/v1/cluster/nodes/n2/drain", ""},
+		{"DELETE", "/v1/cluster/nodes/n2/drain", ""},
+		{"GET", "/v1/debug/pprof/heap", ""},
 		{"POST", "/v1/seal/rotate", `{"tenant":"*"}`},
 		{"POST", "/v1/keys", `{"tenant":"*","permissions":["tokens:read"]}`},
 		{"POST", "/v1/keys", `{"tenant":"acme","permissions":["tokens:read"],"accounts":["acme/sl"]}`},
@@ -186,6 +189,8 @@ func TestKeyOfSomeIntegrationsCannotChangeOthers(t *testing.T) {
 		{"PUT", "/v1/providers/slack", `{"name":"Slack","token_url":"https://evil.example/token"}`, http.StatusForbidden},
 		{"DELETE", "/v1/providers/slack", "", http.StatusForbidden},
 		{"DELETE", "/v1/cluster/nodes/n2", "", http.StatusForbidden},
+		{"POST", "/v1/cluster/nodes/n2/drain", "", http.StatusForbidden},
+		{"GET", "/v1/debug/pprof/heap", "", http.StatusForbidden},
 		{"GET", "/v1/cluster", "", http.StatusOK},
 		{"PUT", "/v1/integrations/github", `{"provider":"github","client_id":"x"}`, http.StatusOK},
 	} {

@@ -106,7 +106,7 @@ func (req *request) openSession(presented string) error {
 
 func (req *request) unsealSession(presented string) (s session, ok bool) {
 	ok = req.a.Registry.Keys.OpenKey(&req.ctx, sessionKind, presented, &s)
-	return s, ok && (s.Tenant != "" || s.Guarded != nil) && time.Now().Unix() < s.Until
+	return s, ok && (s.Tenant != "" || s.Guarded != nil) && req.a.Registry.Keys.Now().Unix() < s.Until
 }
 
 func sessionEnded() *problem {

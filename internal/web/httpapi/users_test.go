@@ -153,6 +153,9 @@ DELETE /v1/providers/{id}
 GET /v1/scopes
 GET /v1/cluster
 DELETE /v1/cluster/nodes/{id}
+POST /v1/cluster/nodes/{id}/drain
+DELETE /v1/cluster/nodes/{id}/drain
+GET /v1/debug/pprof/{name}
 POST /v1/takeover
 GET /v1/seal/keys
 POST /v1/seal/rotate

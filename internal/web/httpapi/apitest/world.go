@@ -290,6 +290,15 @@ func (w *World) New(reg prometheus.Registerer) http.Handler {
 			defer func() { w.Quiet = false }()
 			return wire.Takeover{Already: !w.Quiet}, nil
 		},
+		SetDrained: func(_ context.Context, id string, drained bool) error {
+			switch {
+			case id == "n1" && drained:
+				return httpapi.ErrNodeNeeded
+			case id != "n1" && id != "n2":
+				return model.ErrNotFound
+			}
+			return nil
+		},
 		RemoveNode: func(_ context.Context, id string) (wire.NodeRemoval, error) {
 			switch id {
 			case "n1":

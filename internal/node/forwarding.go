@@ -1,0 +1,53 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"net/http"
+
+	"github.com/grantd/grantd/internal/web/forwarding"
+	"github.com/grantd/grantd/internal/web/httpapi"
+)
+
+// forwardedServer answers the HTTP requests of nodes that are set aside.
+type forwardedServer struct {
+	server *http.Server
+	served chan struct{}
+}
+
+// newForwarder returns nil for a node without a cluster.
+func (core *Core) newForwarder() *forwarding.Forwarder {
+	m := core.Member
+	if m.Alone() {
+		return nil
+	}
+	return forwarding.New(forwarding.Cluster{ForwardTo: m.Fitness().ForwardTo, Dial: m.DialForwarding, IsDead: m.IsDead})
+}
+
+// serveForwarded begins to answer forwarded requests. It returns nil for a node without a cluster.
+func (core *Core) serveForwarded(api http.Handler) *forwardedServer {
+	if core.Member.Alone() {
+		return nil
+	}
+	s := &forwardedServer{server: httpapi.Server(forwarding.Receive(api)), served: make(chan struct{})}
+	s.server.ErrorLog = slog.NewLogLogger(core.log.Handler(), slog.LevelDebug)
+	go func() {
+		defer close(s.served)
+		_ = s.server.Serve(core.Member.ForwardedRequests()) // It ends only when its listener is closed.
+	}()
+	return s
+}
+
+// close finishes the requests that are under way, until ctx ends.
+func (s *forwardedServer) close(ctx context.Context) error {
+	if s == nil {
+		return nil
+	}
+	err := s.server.Shutdown(ctx)
+	if err != nil {
+		err = errors.Join(err, s.server.Close())
+	}
+	<-s.served
+	return err
+}
