@@ -154,7 +154,7 @@ func (r *round) killAll() error {
 }
 
 // The duration of faults that end by themselves. It is longer than every time-out of the
-// cluster: claims live for 3 s, and a node tolerates a hanging write for 5 s. It is shorter
+// cluster: claims live for 3 s. It is shorter
 // than the life of a lasting token.
 const (
 	shortest = 7 * time.Second

@@ -137,6 +137,14 @@ add rule ip chaos lost ip saddr %s drop
 `, w.addr(from)))
 }
 
+// blockProvider keeps a node from opening connections to the provider. Open ones stay, so that no answer is lost.
+func (w *network) blockProvider(node, port string) error {
+	return w.nft(node, fmt.Sprintf(`add table ip chaos
+add chain ip chaos out { type filter hook output priority 0; }
+add rule ip chaos out ip daddr %s tcp dport %s tcp flags syn drop
+`, w.host(), port))
+}
+
 // unplug disconnects a node from all others.
 func (w *network) unplug(node string) error { return ip("link", "set", w.link(node), "down") }
 

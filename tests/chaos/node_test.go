@@ -41,7 +41,7 @@ func (n *node) tell(file, what string) error {
 
 // untell ends the faults that the node was told about.
 func (n *node) untell() error {
-	return errors.Join(removed(n.control("kill")), removed(n.control("disk")))
+	return errors.Join(removed(n.control("kill")), removed(n.control("disk")), removed(n.control("clock")))
 }
 
 func removed(file string) error {

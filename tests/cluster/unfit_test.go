@@ -1,0 +1,75 @@
+package cluster
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/grantd/grantd/wire"
+)
+
+// A node of release 1.2 would give shards back to a node that is set aside, and cannot answer for it.
+func TestNoNodeIsSetAsideUntilAllAreUpgraded(t *testing.T) {
+	t.Parallel()
+	m := startRelease(t, release1_2)
+	n1, n2, n3 := m.nodes[0], m.nodes[1], m.nodes[2]
+	control := t.TempDir()
+	n1.Env = append(n1.Env, "GRANTD_TEST_CONTROL="+control)
+	m.upgrade(n1)
+	m.upgrade(n2)
+	accounts := m.connect("acme", 12)
+
+	disk := filepath.Join(control, "disk")
+	must(t, os.WriteFile(disk, []byte("slow"), 0o600))
+	n2.awaitCondition(n1, wire.UnfitDisk, false)
+	must(t, os.Remove(disk))
+	n2.awaitCondition(n1, "", false)
+	m.settled()
+	if said, err := n2.drain(n1.name); err == nil || !strings.Contains(said, "node n3 runs an earlier version") {
+		t.Errorf("a drain before the last upgrade: %v, %s", err, said)
+	}
+
+	m.upgrade(n3)
+	l := m.load(accounts, m.nodes, 4, always)
+	if said, err := n1.drain(n1.name); err != nil {
+		t.Fatalf("%v, %s", err, said)
+	}
+	n3.awaitCondition(n1, wire.UnfitDrained, true)
+	if said, err := n1.drain(n2.name); err == nil || !strings.Contains(said, "majority") {
+		t.Errorf("a second drain: %v, %s", err, said)
+	}
+	l.passes(200)
+	if said, err := n1.drain("--undo", n1.name); err != nil {
+		t.Fatalf("%v, %s", err, said)
+	}
+	m.settled()
+	l.check()
+	m.checkGrants(t, accounts)
+}
+
+// drain runs grantd cluster drain against the node.
+func (n *node) drain(args ...string) (said string, err error) {
+	cmd := exec.CommandContext(n.c.t.Context(), n.Binary, append([]string{"cluster", "drain"}, args...)...)
+	cmd.Env = append(os.Environ(), "GRANTD_KEY="+n.c.admin.Reveal(), "GRANTD_ADDR=http://"+n.http())
+	out, err := cmd.CombinedOutput()
+	return string(out), err
+}
+
+// awaitCondition waits until the node reports another node as unfit for a cause, or as fit if that is empty.
+func (n *node) awaitCondition(other *node, cause string, isAside bool) {
+	n.c.t.Helper()
+	n.c.eventually(fmt.Sprintf("%s is unfit for the cause %q, set aside: %v", other.name, cause, isAside), func() error {
+		seen, err := n.api().Cluster(n.c.t.Context())
+		if err != nil {
+			return err
+		}
+		if !slices.ContainsFunc(seen.Nodes, func(s wire.Node) bool { return s.ID == other.name && s.Unfit == cause && s.SetAside == isAside }) {
+			return fmt.Errorf("%s sees %+v", n.name, seen.Nodes)
+		}
+		return nil
+	})
+}
