@@ -35,6 +35,8 @@ var suites = []*suite{
 			"internal/node:TestNodesOnRealSockets", "internal/node:TestOneCopyOfASingleNodeGoesOn", "internal/node:TestTheClockOfTheBucketIsBehind",
 			"internal/node:TestANodeNeverLosesAgainstItsOwnMark", "internal/node:TestNodesWithOnePrefixLeaveEachOtherAlone",
 			"internal/node:TestTheLaterOfTwoTakeoversWins", "internal/node:TestAnOldAdminKeyFileBringsNoOldKeyBack",
+			// Tests with one name must be in one suite.
+			"internal/node:TestReleasedForms", "cluster/placement:TestReleasedForms",
 			"tests/quirks", "storage", "internal/cli", "internal/catalog", "...",
 		},
 	},
