@@ -36,7 +36,7 @@ func checkUnfit(f *Facts) (all []Finding) {
 	for _, n := range f.Unfit {
 		finding := Finding{Check: "unfit", Condition: n.Cause, Since: n.Since, Do: remedies[n.Cause] + "; the node returns by itself when it has recovered"}
 		if n.Cause == "drained" {
-			finding.Check, finding.Do = "drained", "to put it back into service: grantd cluster drain --undo "+n.Node
+			finding = Finding{Check: "drained", Condition: n.Cause, Since: n.Since, Do: "to put it back into service: grantd cluster drain --undo " + n.Node}
 		}
 		consequence := "it is set aside, and the other nodes do its work"
 		switch {
