@@ -18,8 +18,9 @@ import (
 func TestEarlierNodeNeverGivesTheDefaultTokenForANarrowOne(t *testing.T) {
 	t.Parallel()
 	m := &mixed{cluster: newClusterOf(t, time.Hour)}
+	catalogue := m.catalogueWith("now", "narrow_by: [scope]\n")
 	for _, n := range m.add("n1", "n2", "n3") {
-		n.more = m.catalogueWith("now", "narrow_by: [scope]\n")
+		n.more = catalogue
 		n.start()
 	}
 	m.settled()
