@@ -37,19 +37,17 @@ type Cost struct {
 func refreshCost() Scenario {
 	const (
 		accounts = 10_000
-		left     = 30 * time.Second // which the import of long tokens must fit into
 		spread   = 40 * time.Second
 		early    = 5 * time.Second
 	)
 	return Scenario{
 		Name: "refresh-cost", Title: "10,000 tokens expire within 40 seconds, one caller for each", OptIn: true,
-		accounts: accounts, left: left, spread: spread, faults: answersAfter(answerTime),
+		accounts: accounts, importWindow: 25 * time.Second, left: early, spread: spread, faults: answersAfter(answerTime),
 		run: func(ctx context.Context, t *trial) (*waits, error) {
 			requests := make([]request, accounts)
 			for i := range requests {
 				requests[i] = request{at: spread * time.Duration(i) / accounts, account: i}
 			}
-			t.awaitStart(ctx, left-early)
 			return t.measure(ctx, requests, maxCallers)
 		},
 	}

@@ -7,6 +7,7 @@
 //
 //	run.go        the order of everything
 //	trial.go      one strategy in one scenario, and what is counted
+//	imports.go    how it gets its accounts in time
 //	scenario.go   the scenarios
 //	kills.go      those in which processes are killed
 //	fresh.go      those with tokens that need no refresh

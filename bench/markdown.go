@@ -38,6 +38,9 @@ func (r *Report) WriteMarkdown(w io.Writer) error {
 	r.writeMarkdownTable(&b, "The highest rate, in tokens per second", saturated, func(r Result) string {
 		return withRange(r, func(r Result) float64 { return r.PerSecond }, 0)
 	})
+	r.writeMarkdownTable(&b, "Accounts imported per second", Table.hasImportRate, func(r Result) string {
+		return withRange(r, func(r Result) float64 { return r.ImportPerSecond }, 0)
+	})
 	for _, per := range []string{PerRefresh, PerRead} {
 		applies := func(t Table) bool { return t.costUnit() == per }
 		r.writeMarkdownTable(&b, "Processor time for each "+per+", in microseconds", applies, cpuCell)

@@ -139,6 +139,7 @@ func (m *nodeManager) configure(ctx context.Context, count int) error {
 			"GRANTD_NODE_NAME=" + name, "GRANTD_NODE_DATA_DIR=" + m.env.path(name), "GRANTD_HTTP_LISTEN=" + addrs[0], "GRANTD_LOG_FORMAT=json",
 			"GRANTD_OUTGOING_ALLOW=127.0.0.1/32", "GRANTD_SEAL_KEK=file://" + m.env.path("kek.json"), "GRANTD_AUTH_ADMIN_KEY_FILE=" + m.env.path("admin.key"),
 		}}
+		n.environ = append(n.environ, callTimeoutFor(m.env.importWindow)...)
 		if count > 1 {
 			n.environ = append(n.environ, "GRANTD_CLUSTER_GOSSIP="+addrs[1], "GRANTD_CLUSTER_RPC="+addrs[2], "GRANTD_CLUSTER_BOOTSTRAP_EXPECT="+strconv.Itoa(count),
 				"GRANTD_CLUSTER_GOSSIP_KEY="+m.env.path("certs", "gossip.key"), "GRANTD_CLUSTER_TLS_CA="+m.env.path("certs", "ca.pem"),
@@ -153,6 +154,20 @@ func (m *nodeManager) configure(ctx context.Context, count int) error {
 		}
 	}
 	return nil
+}
+
+// callTimeoutFor returns the setting, if one is needed, with which a node outwaits a provider that holds its
+// requests for so long. A request that timed out would lose its grant through the benchmark's fault.
+func callTimeoutFor(hold time.Duration) []string {
+	const (
+		defaultTimeout = 45 * time.Second
+		maxTimeout     = 5 * time.Minute
+	)
+	needed := (hold + patience).Round(time.Second)
+	if needed <= defaultTimeout {
+		return nil
+	}
+	return []string{"GRANTD_REFRESH_CALL_TIMEOUT=" + min(needed, maxTimeout).String()}
 }
 
 // start implements process.

@@ -65,8 +65,12 @@ type Result struct {
 	// PerSecond is how many tokens callers got at most; 0: that was not measured.
 	PerSecond float64 `json:"per_second,omitempty"`
 	// LateStart is by how many seconds the callers began later than the scenario says, because the strategy
-	// took long to accept the accounts. They then meet tokens of another age than other strategies' callers do.
+	// missed every import window. They then meet tokens of another age than other strategies' callers do.
 	LateStart float64 `json:"late_start_seconds,omitempty"`
+	// ImportPerSecond is how many accounts a second the strategy imported; 0: there were too few to measure that.
+	ImportPerSecond float64 `json:"import_per_second,omitempty"`
+	// ImportWindow is over how many seconds the import was spread; 0: the scenario has no such window.
+	ImportWindow float64 `json:"import_window_seconds,omitempty"`
 	// Harm is set only on a bad day.
 	Harm *Harm `json:"harm,omitempty"`
 	// Cost is nil if it could not be measured. CostNote says why, or which of its figures is missing or inexact.
@@ -140,11 +144,11 @@ func (t Table) writeHarm(out io.Writer) {
 }
 
 func (t Table) writeWaits(out io.Writer) {
-	fmt.Fprintln(out, "STRATEGY\tGRANTS LOST\tSTUCK\tCALLS FAILED\tREFRESHES\tPEAK/S\tP50\tP99\tP99.9\tMAX\tTOKENS/S\tP99 IF VALID"+t.costHeader())
+	fmt.Fprintln(out, "STRATEGY\tGRANTS LOST\tSTUCK\tCALLS FAILED\tREFRESHES\tPEAK/S\tP50\tP99\tP99.9\tMAX\tTOKENS/S\tP99 IF VALID"+t.costHeader()+t.importHeader())
 	row := func(name string, r Result) {
 		fmt.Fprintf(out, "%s\t%d of %d\t%d\t%d of %d\t%d\t%d\t%s\t%s\t%s\t%s\t%s\t%s%s\n", name, r.GrantsLost, r.Accounts, r.Stuck, r.Failed, r.Requests,
 			r.ProviderRequests, r.ProviderPeak, ms(r.Waits.P50), ms(r.Waits.P99), ms(r.Waits.P999), ms(r.Waits.Max), whole(r.PerSecond),
-			ms(r.ValidP99), t.costCells(r))
+			ms(r.ValidP99), t.costCells(r)+t.importCell(r))
 	}
 	for _, r := range t.Results {
 		row(r.Strategy, r)
@@ -153,6 +157,26 @@ func (t Table) writeWaits(out io.Writer) {
 			row("  max", most)
 		}
 	}
+}
+
+func (t Table) hasImportRate() bool {
+	return slices.ContainsFunc(t.Results, func(r Result) bool { return r.ImportPerSecond > 0 })
+}
+
+// importHeader returns the further column of a text table that has import rates.
+func (t Table) importHeader() string {
+	if !t.hasImportRate() {
+		return ""
+	}
+	return "\tIMPORTS/S"
+}
+
+// importCell returns a result's cell in that column.
+func (t Table) importCell(r Result) string {
+	if !t.hasImportRate() {
+		return ""
+	}
+	return "\t" + whole(r.ImportPerSecond)
 }
 
 // notes returns what a reader must know beside the figures.

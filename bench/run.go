@@ -103,7 +103,7 @@ func (r *runner) compare(ctx context.Context, s Scenario) (Table, error) {
 		for turn := range count {
 			i := (run + turn) % count
 			if leftOut[i] == nil {
-				switch result, err := r.runTrial(ctx, s, r.Strategies[i], run); {
+				switch result, err := r.runTrial(ctx, &s, r.Strategies[i], run); {
 				case errors.Is(err, service.ErrMissing), errors.Is(err, errOmitted):
 					leftOut[i] = err
 				case err != nil:
@@ -130,18 +130,30 @@ func (r *runner) compare(ctx context.Context, s Scenario) (Table, error) {
 	return table, nil
 }
 
-// runTrial puts one strategy through a scenario. run counts from 0.
-func (r *runner) runTrial(ctx context.Context, s Scenario, strategy Strategy, run int) (Result, error) {
+// runTrial puts one strategy through a scenario. run counts from 0. If the strategy needs a longer import
+// window, the scenario keeps that window for all later trials.
+func (r *runner) runTrial(ctx context.Context, s *Scenario, strategy Strategy, run int) (Result, error) {
 	what := s.Name + ", " + strategy.Name
 	if r.Runs > 1 {
 		what += fmt.Sprintf(", run %d of %d", run+1, r.Runs)
 	}
-	t := &trial{strategy: strategy, scenario: s, kills: r.Kills, tokenBytes: r.TokenBytes, progress: func(detail string) {
+	progress := func(detail string) {
 		if r.Progress != nil {
 			r.Progress(Progress{what + detail, r.done, r.total})
 		}
-	}}
-	t.progress("")
-	result, err := t.run(ctx, r.Program)
-	return result, errors.Join(err, ctx.Err()) // callers who were interrupted tell nothing about a strategy
+	}
+	progress("")
+	for attempt := 1; ; attempt++ {
+		t := &trial{
+			strategy: strategy, scenario: *s, kills: r.Kills, tokenBytes: r.TokenBytes,
+			progress: progress, mayRestart: attempt < importAttempts,
+		}
+		result, err := t.run(ctx, r.Program)
+		slow, missedWindow := errors.AsType[slowImportError](err)
+		if !missedWindow {
+			return result, errors.Join(err, ctx.Err()) // callers who were interrupted tell nothing about a strategy
+		}
+		s.importWindow = slow.window
+		progress(fmt.Sprintf(", again with %.0f s for the import", slow.window.Seconds()))
+	}
 }

@@ -46,6 +46,8 @@ func combine(runs []Result, statistic func([]float64) float64) Result {
 		ProviderPeak:     count(func(r Result) int { return r.ProviderPeak }),
 		PerSecond:        over(runs, func(r Result) float64 { return r.PerSecond }),
 		LateStart:        over(runs, func(r Result) float64 { return r.LateStart }),
+		ImportPerSecond:  over(runs, func(r Result) float64 { return r.ImportPerSecond }),
+		ImportWindow:     over(runs, func(r Result) float64 { return r.ImportWindow }),
 		ValidP99:         over(hadValid, func(r Result) float64 { return r.ValidP99 }),
 		Waits: Waits{
 			P50:  over(served, func(r Result) float64 { return r.Waits.P50 }),

@@ -84,8 +84,8 @@ func TestOutputOfOneRunHasNoRange(t *testing.T) {
 	r.LateStart = 0
 	table := Table{Scenario: "hot", Title: "a title", Results: []Result{summarise([]Result{r})}}
 	const want = `hot: a title
-STRATEGY  GRANTS LOST  STUCK  CALLS FAILED  REFRESHES  PEAK/S  P50     P99     P99.9   MAX     TOKENS/S  P99 IF VALID
-s         2 of 2       2      2 of 2        2          2       2.0 ms  2.0 ms  2.0 ms  2.0 ms  2         2.0 ms
+STRATEGY  GRANTS LOST  STUCK  CALLS FAILED  REFRESHES  PEAK/S  P50     P99     P99.9   MAX     TOKENS/S  P99 IF VALID  IMPORTS/S
+s         2 of 2       2      2 of 2        2          2       2.0 ms  2.0 ms  2.0 ms  2.0 ms  2         2.0 ms        2
 
 `
 	var text strings.Builder

@@ -19,6 +19,9 @@ type Scenario struct {
 	// later.
 	accounts     int
 	left, spread time.Duration
+	// importWindow is the time for the import, after which left begins to count. It grows if a strategy needs
+	// longer. 0: the callers begin as soon as the import is complete.
+	importWindow time.Duration
 	// grace is how long the provider accepts a used refresh token again. 0: its grant ends.
 	grace time.Duration
 	// lifetime is that of the tokens which refreshes bring; 0: [accessTTL].
@@ -74,25 +77,27 @@ func Scenarios() []Scenario {
 		{
 			// Workers refresh from ten seconds before the end, so callers begin before that.
 			Name: "same-second", Title: "10,000 tokens expire in the same second, 2,000 callers a second",
-			accounts: 10_000, left: 20 * time.Second, faults: usual, run: traffic(2000, 9*time.Second, 22*time.Second),
+			accounts: 10_000, importWindow: 9 * time.Second, left: 11 * time.Second,
+			faults: usual, run: traffic(2000, 13*time.Second),
 		},
 		{
 			Name: "jitter", Title: "10,000 tokens expire within ten seconds, 2,000 callers a second",
-			accounts: 10_000, left: 20 * time.Second, spread: 10 * time.Second, faults: usual, run: traffic(2000, 9*time.Second, 32*time.Second),
+			accounts: 10_000, importWindow: 9 * time.Second, left: 11 * time.Second, spread: 10 * time.Second,
+			faults: usual, run: traffic(2000, 23*time.Second),
 		},
 		{
 			Name: "slow", Title: "20 tokens have expired, the provider takes two seconds, 100 callers a second",
-			accounts: 20, left: expired, faults: answersAfter(2 * time.Second), run: traffic(100, 0, 5*time.Second),
+			accounts: 20, left: expired, faults: answersAfter(2 * time.Second), run: traffic(100, 5*time.Second),
 		},
 		{
 			Name: "flapping", Title: "200 tokens have expired, the provider fails for half of each second, 200 callers a second",
 			accounts: 200, left: expired, faults: answersAfter(answerTime, fault(strict.FaultStatus503)), change: flap(strict.FaultStatus503, math.MaxInt),
-			run: traffic(200, 0, 5*time.Second),
+			run: traffic(200, 5*time.Second),
 		},
 		{
 			Name: "lost-answer", Title: "50 tokens have expired; for half a second, answers are lost; the provider forgives a second use",
 			accounts: 50, left: expired, grace: forgives, faults: answersAfter(answerTime, fault(strict.FaultDropAnswer)), change: flap(strict.FaultDropAnswer, 1),
-			run: traffic(200, 0, 2*time.Second),
+			run: traffic(200, 2*time.Second),
 		},
 		{
 			Name: "hang-up", Title: "50 callers hang up during the refresh that they began, and others ask a second later",
@@ -124,21 +129,11 @@ func sending(requests []request) func(context.Context, *trial) (*waits, error) {
 	return func(ctx context.Context, t *trial) (*waits, error) { return t.measure(ctx, requests, maxCallers) }
 }
 
-// traffic returns a scenario's run that asks for random accounts at a rate, between two times after the
-// accounts were made.
-func traffic(perSecond float64, from, to time.Duration) func(context.Context, *trial) (*waits, error) {
+// traffic returns a scenario's run that asks for random accounts at a rate.
+func traffic(perSecond float64, during time.Duration) func(context.Context, *trial) (*waits, error) {
 	return func(ctx context.Context, t *trial) (*waits, error) {
-		t.awaitStart(ctx, from)
-		return t.measure(ctx, steady(perSecond, to-from, len(t.accounts)), maxCallers)
+		return t.measure(ctx, steady(perSecond, during, len(t.accounts)), maxCallers)
 	}
-}
-
-// awaitStart waits until a time after the accounts were made, and notes if that time has passed.
-func (t *trial) awaitStart(ctx context.Context, after time.Duration) {
-	if late := time.Since(t.begin.Add(after)); after > 0 && late > 100*time.Millisecond {
-		t.lateStart = late
-	}
-	sleepUntil(ctx, t.begin.Add(after))
 }
 
 // steady returns requests at a rate. Their accounts are random, and the same in each call.

@@ -24,11 +24,14 @@ type trial struct {
 	kills      int
 	tokenBytes int
 	progress   func(detail string)
+	// mayRestart lets the trial fail with a [slowImportError] instead of beginning late.
+	mayRestart bool
 
 	env      *environment
 	manager  manager
 	provider *provider
-	begin    time.Time // when the accounts were made
+	begin    time.Time // of the scenario's clock
+	imports  importStats
 	accounts []account
 	// pendingChange is the scenario's change of faults until the first load begins it.
 	pendingChange func(context.Context, *provider)
@@ -56,6 +59,7 @@ func (t *trial) run(ctx context.Context, program string) (result Result, err err
 	}
 	defer func() { err = errors.Join(err, env.end()) }()
 	t.env = env
+	env.importWindow = t.scenario.importWindow
 	t.provider, env.pause = env.provider, cmp.Or(t.scenario.pause, env.pause)
 	if t.manager, err = t.strategy.start(ctx, env); err != nil {
 		return result, err
@@ -67,8 +71,7 @@ func (t *trial) run(ctx context.Context, program string) (result Result, err err
 	}
 	// grantd refreshes an expired token without a caller. It gets no head start by that.
 	t.provider.hold()
-	t.begin = time.Now()
-	if err := t.add(ctx, t.scenario.accounts); err != nil {
+	if err := t.importAccounts(ctx); err != nil {
 		return result, err
 	}
 	t.pendingChange = t.scenario.change
@@ -94,22 +97,6 @@ func (t *trial) cost(reads int) (cost *Cost, note string) {
 	return t.env.meter.cost(PerRefresh, refreshes, t.env.dir)
 }
 
-// add makes further accounts.
-func (t *trial) add(ctx context.Context, count int) error {
-	grants := make([]worker.Grant, count)
-	for i := range grants {
-		end := t.begin.Add(t.scenario.left + t.scenario.spread*time.Duration(i)/time.Duration(count))
-		grant, id, err := t.provider.grant(accountName(len(t.accounts)), end)
-		if err != nil {
-			return err
-		}
-		grant.Tenant = t.scenario.day.tenantOf(len(t.accounts))
-		grants[i] = grant
-		t.accounts = append(t.accounts, account{grant, id})
-	}
-	return t.manager.add(ctx, grants)
-}
-
 // works reports whether the token of an account could be used at a time. The provider does not know the end
 // that a scenario gives the first token.
 func (t *trial) works(token wire.Secret, number int, at time.Time) bool {
@@ -127,6 +114,7 @@ func (t *trial) result(ctx context.Context, w *waits) Result {
 		Strategy: t.strategy.Name, Accounts: len(t.accounts), Requests: int(w.times.TotalCount()) + w.failed, Failed: w.failed,
 		Waits: waitsOf(w.times), ValidP99: waitsOf(w.valid).P99,
 		PerSecond: w.perSecond, LateStart: t.lateStart.Seconds(), rival: t.strategy.rival,
+		ImportPerSecond: t.imports.rate(), ImportWindow: t.scenario.importWindow.Seconds(),
 	}
 	result.Cost, result.CostNote = t.cost(result.Requests)
 	t.provider.recover()
@@ -156,6 +144,8 @@ type environment struct {
 	provider *provider
 	pause    time.Duration // of a caller whose answer has no token
 	meter    meter         // gets each process that the strategy starts
+	// importWindow is for how long the provider holds requests before the callers begin.
+	importWindow time.Duration
 }
 
 // newEnvironment makes a folder, and starts a provider as [newProvider] does.
