@@ -68,6 +68,10 @@ type Timing struct {
 	// Lease is how long a leader that does not reach a majority leads on; at most
 	// Heartbeat. Default 500 ms.
 	Lease time.Duration
+	// Grace is how long a leadership outlasts silence, which saturated processors can cause.
+	// A leader steps down only after it, and a follower waits for it unless the leader's
+	// connection has closed. It does not lengthen any lease. Default: none.
+	Grace time.Duration
 	// TrimInterval is how often the logs of all groups are trimmed. Default 10 s.
 	TrimInterval time.Duration
 	// TrailingTime is how long entries that a replica lacks are kept at least, so that
@@ -105,6 +109,9 @@ func (t Timing) withDefaults() Timing {
 	t.TrailingBytes = cmp.Or(t.TrailingBytes, 4<<30)
 	return t
 }
+
+// stepDown returns how long raft leads without a majority.
+func (t Timing) stepDown() time.Duration { return max(t.Lease, t.Grace) }
 
 // withDefaults fills in what was left out.
 func (c Config) withDefaults() Config {

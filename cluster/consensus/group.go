@@ -39,6 +39,7 @@ type Group struct {
 	readLease       atomic.Pointer[heldLease]
 	clock           Clock // times readLease
 	idler           *idler
+	watchdog        *watchdog
 	calls           gate // callers of Propose and of changes
 	work            gate // goroutines that callers have started
 	store           gate // raft's use of the database
@@ -107,10 +108,16 @@ func (g *Group) Heard(node string) time.Time { return g.lease.lastHeard(node, ti
 // Prove returns nil if this node led the group in term at some time after the call, and
 // has applied everything that was committed before the call. Errors:
 //
-//   - model.ErrNotOwner: it no longer leads, or leads in a later term.
+//   - model.ErrNotOwner: it no longer leads, leads in a later term, or has not heard a
+//     majority for Timing.Lease.
 //   - model.ErrNoQuorum: ctx ended first.
 func (g *Group) Prove(ctx context.Context, term uint64) error {
-	switch err := g.Barrier(ctx); {
+	if g.watchdog.isOutOfContact() {
+		return fmt.Errorf("%w: group %d does not reach a majority", model.ErrNotOwner, g.id)
+	}
+	inContact, cancel := g.watchdog.whileInContact(ctx)
+	defer cancel()
+	switch err := g.Barrier(inContact); {
 	case err != nil && ctx.Err() != nil:
 		return fmt.Errorf("%w: group %d: %w", model.ErrNoQuorum, g.id, context.Cause(ctx))
 	case err != nil: // any error: the barrier itself changes nothing
@@ -132,12 +139,16 @@ func (g *Group) Voters() []string {
 }
 
 // Leader returns the node that leads the group as far as this node knows, and the
-// newest term that it has seen. node is empty if no leader is known.
+// newest term that it has seen. node is empty if no leader is known, or if the leader is
+// out of contact, so that requests do not wait for Timing.Grace.
 func (g *Group) Leader() (node string, term uint64) {
 	_, id := g.raft.LeaderWithID()
 	term = g.raft.CurrentTerm()
 	if node, laterTerm, ok := g.successor(term); ok {
 		return node, laterTerm
+	}
+	if g.watchdog.isOutOfContact() {
+		return "", term
 	}
 	return string(id), term
 }
@@ -235,6 +246,7 @@ func (g *Group) watch() {
 			g.lost() // also ends the barrier of an earlier leadership
 			reached = nil
 			if leading {
+				g.watchdog.check() // after a transfer, raft still has the time-outs of a follower
 				barrier, answer := g.pending.addBarrier(), make(chan outcome, 1)
 				g.done.Go(func() { answer <- g.takeOver(barrier) })
 				reached = answer

@@ -75,7 +75,7 @@ func Open(cfg Config) (*Host, error) {
 	h.done.Go(func() { h.leaderChanges.run(h.stop) })
 	h.done.Go(h.trimLogs)
 	if cfg.Transport != nil {
-		h.done.Go(h.watchIdle)
+		h.done.Go(h.checkReplicas)
 		return h, nil
 	}
 	if err := h.openAll(Start{Voters: []string{cfg.Node}}); err != nil {

@@ -12,8 +12,7 @@ const (
 	// idleAfter is how long a group must be without work and without faults to become
 	// idle. It is longer than raft takes to tell the followers what is committed.
 	idleAfter = 2 * time.Second
-	// idleLimit bounds all that an idle group puts off: raft's own check for a silent
-	// leader, and the messages that repeat the commit index.
+	// idleLimit is how long an idle group holds back the messages that repeat the commit index.
 	idleLimit = 10 * time.Second
 )
 
@@ -28,10 +27,10 @@ type idling interface {
 	Wake()
 }
 
-// idler makes a replica cheap while its group has no work. Nearly all the cost of such a
+// idler makes a leader cheap while its group has no work. Nearly all the cost of such a
 // group is the process waking up for raft's timers, each of which fires at a random
-// time. While a replica is idle, one timer for the whole node ([Host.watchIdle]) stands in
-// for them. An idler only delays messages and elections; DESIGN.md says by how much.
+// time. While a leader is idle, one timer for the whole node ([Host.checkReplicas]) stands in
+// for them. An idler only delays messages; DESIGN.md says by how much.
 //
 // All methods are safe for concurrent use, and none of them waits for raft.
 type idler struct {
@@ -39,7 +38,7 @@ type idler struct {
 	transport idling // nil: the replica never becomes idle
 	lease     *lease
 	cfg       *Config
-	normal    raft.ReloadableConfig // raft's configuration while the replica is not idle
+	timeouts  *timeouts
 
 	mu        sync.Mutex
 	seen      raftPosition
@@ -61,13 +60,12 @@ func (d *idler) wake() {
 	d.end(time.Now())
 }
 
-// end makes raft and the transport work as usual. The caller holds d.mu.
+// end makes the transport work as usual. The caller holds d.mu.
 func (d *idler) end(now time.Time) {
 	d.since, d.followers = now, nil
 	if d.idle {
 		d.idle = false
 		d.transport.Wake()
-		d.reload(0) // a follower checks at once when it last heard its leader
 	}
 }
 
@@ -81,30 +79,21 @@ func (d *idler) check(now time.Time, prompt bool) {
 	defer d.mu.Unlock()
 	at := raftPosition{d.raft.State(), d.raft.CurrentTerm(), d.raft.LastIndex()}
 	switch {
-	case at != d.seen || !d.inContact(now):
+	case at != d.seen || at.state != raft.Leader || !d.inContact(now):
 		d.seen = at
 		d.end(now)
 	case !d.idle && now.Sub(d.since) >= idleAfter, d.idle && now.Sub(d.since) >= idleLimit:
 		d.begin(now)
-	case d.idle && at.state == raft.Leader && prompt:
-		// When its time-out is shortened, raft passes the next heartbeats to the transport
-		// without waiting for their timers. They wait there for their beats.
-		d.reload(d.normal.HeartbeatTimeout + 1)
-		d.reload(0)
+	case d.idle && prompt:
+		d.timeouts.promptHeartbeats() // they wait in the transport for their beats
 	}
 }
 
-// inContact reports whether a follower hears its leader, or a leader all of d.followers.
-// An idle follower is due a heartbeat after half of the time-out. The caller holds d.mu.
+// inContact reports whether the leader hears all of d.followers. Each is due a heartbeat
+// after half of the time-out. The caller holds d.mu.
 func (d *idler) inContact(now time.Time) bool {
 	recent := now.Add(-d.cfg.Timing.Heartbeat * 5 / 8)
-	switch d.seen.state {
-	case raft.Follower:
-		return d.raft.LastContact().After(recent)
-	case raft.Leader:
-		return !slices.ContainsFunc(d.followers, func(node string) bool { return d.lease.lastHeard(node, now).Before(recent) })
-	}
-	return false
+	return !slices.ContainsFunc(d.followers, func(node string) bool { return d.lease.lastHeard(node, now).Before(recent) })
 }
 
 // begin makes the replica idle, or renews its idleness, if the group's members allow it.
@@ -117,36 +106,23 @@ func (d *idler) begin(now time.Time) {
 	}
 	m := membersOf(0, f.Configuration())
 	others := slices.DeleteFunc(slices.Sorted(slices.Values(m.Voters)), func(node string) bool { return node == d.cfg.Node })
-	leads := d.seen.state == raft.Leader
-	if leads {
-		d.followers = others
-	}
+	d.followers = others
 	if len(m.Learners) > 0 || slices.ContainsFunc(others, d.cfg.IsOlder) || !d.inContact(now) {
 		d.end(now)
 		return
 	}
 	d.idle, d.since = true, now
-	switch {
-	case !leads:
-		d.reload(idleLimit)
-	case len(others)%2 == 0: // the leader and either half of the others are a majority
+	if len(others)%2 == 0 { // the leader and either half of the others are a majority
 		d.transport.Idle(others)
-	default:
+	} else {
 		d.transport.Idle(nil)
 	}
 }
 
-// reload sets raft's time-outs to their normal values, but to no less than least.
-func (d *idler) reload(least time.Duration) {
-	c := d.normal
-	c.HeartbeatTimeout, c.ElectionTimeout = max(c.HeartbeatTimeout, least), max(c.ElectionTimeout, least)
-	_ = d.raft.ReloadConfig(c) // raft has accepted d.normal, and accepts longer time-outs
-}
-
-// watchIdle checks all replicas four times in each heartbeat time-out, until the Host is
+// checkReplicas checks all replicas four times in each heartbeat time-out, until the Host is
 // closed. It does so at round times of the clock, at which the transport wakes the process
 // anyway.
-func (h *Host) watchIdle() {
+func (h *Host) checkReplicas() {
 	every := max(h.cfg.Timing.Heartbeat/4, time.Millisecond) // raft refuses a shorter time-out when a group is opened
 	timer := time.NewTimer(every)
 	defer timer.Stop()
@@ -158,10 +134,12 @@ func (h *Host) watchIdle() {
 		}
 		now := time.Now()
 		if g := h.Group(MetaGroup); g != nil {
+			g.watchdog.check()
 			g.idler.check(now, prompt)
 		}
 		for i := range h.shards {
 			if g := h.shards[i].Load(); g != nil {
+				g.watchdog.check()
 				g.idler.check(now, prompt)
 			}
 		}

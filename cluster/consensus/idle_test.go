@@ -13,13 +13,13 @@ func isIdle(g *Group) bool {
 	return g.idler.idle
 }
 
-// awaitIdle waits until all replicas are idle, and until raft's own timers have run out.
+// awaitIdle waits until all leaders are idle, and until raft's own timers have run out.
 func (c *linkedCluster) awaitIdle() {
 	c.t.Helper()
-	eventually(c.t, "all replicas are idle", func() bool {
+	eventually(c.t, "all leaders are idle", func() bool {
 		for _, n := range c.nodes {
 			for _, g := range n.host.Groups() {
-				if !isIdle(g) {
+				if !isIdle(g) && g.watchdog.followedLeader() == "" {
 					return false
 				}
 			}
@@ -57,7 +57,7 @@ func TestIdleMinuteTakesFewMessagesAndWakeUps(t *testing.T) {
 			t.Errorf("leaders woke up %d times in a minute, want at most %d", wakeUps, most)
 		}
 		for _, g := range c.nodes["n1"].host.Groups() {
-			if _, leads := g.IsLeader(); !leads && g.raft.ReloadableConfig().HeartbeatTimeout < idleLimit {
+			if _, leads := g.IsLeader(); !leads && g.raft.ReloadableConfig().HeartbeatTimeout < deferredTimeout {
 				t.Errorf("the follower of group %d still has raft's short timer", g.id)
 			}
 		}
@@ -77,49 +77,6 @@ func TestIdleLeaderKeepsItsLease(t *testing.T) {
 					if !leader.HasLease(term, time.Now().Add(190*time.Millisecond)) || !isIdle(leader) {
 						t.Fatalf("the lease is about to end, or the leader woke up (idle: %t)", isIdle(leader))
 					}
-				}
-			})
-		})
-	}
-}
-
-func TestIdleShardFailsOverInAboutASecond(t *testing.T) {
-	for name, cut := range map[string]struct {
-		out, in bool
-		within  time.Duration // the followers give up their leader
-	}{
-		"cut off":       {out: true, in: true, within: 1200 * time.Millisecond},
-		"not heard":     {out: true, within: 1200 * time.Millisecond},
-		"hears nothing": {in: true, within: 1700 * time.Millisecond}, // it sends until it has stepped down
-	} {
-		t.Run(name, func(t *testing.T) {
-			withIdleCluster(t, 3, func(t *testing.T, c *linkedCluster, old *Group) {
-				term, _ := old.IsLeader()
-				for _, other := range c.others(old) {
-					c.net.setCut(old.node, other, cut.out)
-					c.net.setCut(other, old.node, cut.in)
-				}
-				began := time.Now()
-				time.Sleep(c.timing.Lease)
-				if old.HasLease(term, time.Now()) {
-					t.Error("the leader still has its lease")
-				}
-				time.Sleep(20 * time.Millisecond) // raft checks at most every 10 ms
-				if _, leads := old.IsLeader(); leads {
-					t.Error("the leader has not stepped down")
-				}
-				// How long the election itself takes is up to chance, because the votes can be split.
-				for _, other := range c.others(old) {
-					eventually(t, other+" gives up its leader", func() bool {
-						leader, _ := c.group(other, 0).Leader()
-						return leader != old.node
-					})
-				}
-				if took := time.Since(began); took > cut.within {
-					t.Errorf("the followers gave up their leader after %v", took)
-				}
-				if _, err := c.leader(0, old.node).Propose(t.Context(), set(t, "k", "v")); err != nil {
-					t.Error(err)
 				}
 			})
 		})
@@ -190,12 +147,12 @@ func TestGroupWithAnOlderNodeIsNotIdle(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newLinkedCluster(t, 1, "n3", "n1", "n2", "n3")
 		defer c.end()
-		c.leader(0, "")
+		if err := c.leader(0, "").Transfer(t.Context(), "n1"); err != nil {
+			t.Fatal(err)
+		}
 		time.Sleep(3 * idleAfter)
-		for _, name := range []string{"n1", "n2"} {
-			if isIdle(c.group(name, 0)) {
-				t.Errorf("%s is idle", name)
-			}
+		if isIdle(c.group("n1", 0)) {
+			t.Error("the leader is idle")
 		}
 	})
 }

@@ -29,6 +29,8 @@ type lease struct {
 	since uint64               // the term of heard
 	// awaited is since when lastHeard waits for a node's first answer.
 	awaited map[string]time.Time
+	// arrived is when the answers of heard arrived.
+	arrived map[string]time.Time
 }
 
 // validity is the term and the end of a lease.
@@ -39,7 +41,10 @@ type validity struct {
 
 func newLease(node string, t Timing) *lease {
 	// The lease ends a quarter earlier, because clocks differ in speed.
-	return &lease{node: node, span: min(t.Lease, t.Heartbeat*3/4), heard: make(map[string]time.Time), awaited: make(map[string]time.Time)}
+	return &lease{
+		node: node, span: min(t.Lease, t.Heartbeat*3/4),
+		heard: make(map[string]time.Time), awaited: make(map[string]time.Time), arrived: make(map[string]time.Time),
+	}
 }
 
 // holds reports whether it is certain that at the time now this node leads in term, and
@@ -63,12 +68,14 @@ func (l *lease) answered(node string, term uint64, sent time.Time, voters func()
 		return
 	case term > l.since:
 		clear(l.heard)
+		clear(l.arrived)
 		l.since = term
 	}
 	if sent.Sub(l.heard[node]) < leaseStep {
 		return
 	}
 	l.heard[node] = sent
+	l.arrived[node] = time.Now()
 	l.renew(voters)
 }
 
@@ -118,6 +125,25 @@ func (l *lease) lastHeard(node string, now time.Time) time.Time {
 		l.awaited[node] = now
 	}
 	return l.awaited[node]
+}
+
+// lacksMajority reports whether this node leads, but answers of a majority have not arrived within d.
+// Answers that were too slow to renew the lease count, too.
+func (l *lease) lacksMajority(d time.Duration, voters func() []string) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	now := time.Now()
+	if l.term == 0 || l.holds(l.term, now) {
+		return false
+	}
+	all := voters()
+	answering := 0
+	for _, node := range all {
+		if node == l.node || now.Sub(l.arrived[node]) < d {
+			answering++
+		}
+	}
+	return answering <= len(all)/2
 }
 
 // alone renews the lease if this node is the group's only voter, and reports whether it

@@ -36,7 +36,7 @@ func newLinkedCluster(t *testing.T, shards int, older string, names ...string) *
 	if err != nil {
 		t.Fatal(err)
 	}
-	timing := Timing{Heartbeat: 400 * time.Millisecond, Election: 400 * time.Millisecond, Lease: 400 * time.Millisecond}
+	timing := Timing{Heartbeat: 400 * time.Millisecond, Election: 400 * time.Millisecond, Lease: 400 * time.Millisecond, Grace: 3 * time.Second}
 	c := &linkedCluster{cluster: newCluster(t, timing, names...), authority: authority, older: older, ports: map[string]*link.Port{}, moments: map[int64]bool{}}
 	c.shards = shards
 	for _, name := range names {
@@ -84,7 +84,7 @@ func (c *linkedCluster) openPort(name string) *link.Port {
 	l := &pipeListener{calls: make(chan net.Conn), closed: make(chan struct{})}
 	c.listeners.Store(name, l)
 	port, err := link.Open(link.Config{
-		Identity: id, Listener: l, Timing: link.Timing{Raft: 2 * time.Second},
+		Identity: id, Listener: l, Timing: link.Timing{Raft: c.timing.Grace},
 		Resolve: func(node string) (string, bool) { return node, true },
 		Dial:    func(ctx context.Context, to string) (net.Conn, error) { return c.dial(ctx, name, to) },
 	})
@@ -148,6 +148,7 @@ func (c *linkedCluster) watch(d time.Duration) (messages, wakeUps int) {
 // linkTransport is what this package uses of a transport of package link.
 type linkTransport interface {
 	answering
+	connecting
 	guarded
 	idling
 	matching

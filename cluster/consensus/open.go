@@ -197,7 +197,15 @@ func (h *Host) startRaft(g *Group, log *storage.Log) error {
 			return errors.Join(err, g.raft.Shutdown().Error())
 		}
 	}
-	g.idler = &idler{raft: g.raft, lease: g.lease, cfg: &h.cfg, normal: g.raft.ReloadableConfig()}
+	timeouts, err := newTimeouts(g.raft, h.cfg.Timing)
+	if err != nil {
+		return errors.Join(err, g.raft.Shutdown().Error())
+	}
+	g.watchdog = &watchdog{group: g, timeouts: timeouts, timing: h.cfg.Timing}
+	if h.cfg.Timing.Grace > 0 {
+		g.watchdog.transport, _ = trans.(connecting)
+	}
+	g.idler = &idler{raft: g.raft, lease: g.lease, cfg: &h.cfg, timeouts: timeouts}
 	g.idler.transport, _ = trans.(idling)
 	return nil
 }

@@ -19,9 +19,17 @@ func (g *Group) SetResigned(resigned bool) { g.promises.resigned.Store(resigned)
 // AppendEntries sends entries or a heartbeat, unless the replica has resigned.
 func (h *heartbeats) AppendEntries(id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
 	if h.promises.resigned.Load() {
+		h.waiveGrace(id, target, args)
 		return errResigned
 	}
 	return h.asking.AppendEntries(id, target, args, resp)
+}
+
+// waiveGrace tells a follower not to take this leader's silence for overload. It asks for a pre-vote in a past term,
+// which raft refuses without any change of state. If the request is lost, the next heartbeat repeats it.
+func (h *heartbeats) waiveGrace(id raft.ServerID, target raft.ServerAddress, unsent *raft.AppendEntriesRequest) {
+	request := &raft.RequestPreVoteRequest{RPCHeader: unsent.RPCHeader, Term: unsent.Term - 1}
+	_ = h.asking.RequestPreVote(id, target, request, new(raft.RequestPreVoteResponse))
 }
 
 // AppendEntriesPipeline returns a pipeline that fails once the replica has resigned.

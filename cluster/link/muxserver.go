@@ -107,6 +107,7 @@ func (i *muxServer) put(f frame, cmd raft.WithRPCHeader) {
 		i.notice(f.id, answerNoGroup, "")
 		return
 	}
+	t.noteSender(i.c, cmd)
 	key := queueKey{f.group, isHeartbeat(cmd)}
 	b := i.queues[key]
 	if b == nil || b.t != t {

@@ -40,6 +40,8 @@ type transport struct {
 	idle      atomic.Pointer[idleness] // nil unless this node leads the group and the group is idle
 	ends      logEnds
 	matches   matches
+
+	leaderConn atomic.Pointer[conn] // see noteSender
 }
 
 // Transport opens a group, whose streams are accepted from then on. Addresses of raft

@@ -115,10 +115,16 @@ func (c *ClusterConfig) Discard() error {
 	return errors.Join(errs...)
 }
 
-// defaultTiming replaces a dead leader within one to one and a half seconds. A leader steps down as late as
-// raft allows, because a saturated node hears its followers late. It stops answering reads earlier.
-var defaultTiming = consensus.Timing{Heartbeat: 400 * time.Millisecond, Election: 400 * time.Millisecond, Lease: 400 * time.Millisecond}
+// leaderGrace is how long a leader may be silent while its connections are open. It leaves two seconds for the
+// election, so that a frozen or cut-off leader is replaced within five.
+const leaderGrace = 3 * time.Second
 
-// raftTimeout bounds one message of raft. While the node that should take over a group
-// does not answer, the group takes no writes.
-const raftTimeout = 2 * time.Second
+// defaultTiming replaces a killed leader in about a second. Heartbeat must not be shortened: the leases of all
+// released versions rely on it.
+var defaultTiming = consensus.Timing{
+	Heartbeat: 400 * time.Millisecond, Election: 400 * time.Millisecond, Lease: 400 * time.Millisecond, Grace: leaderGrace,
+}
+
+// raftTimeout bounds one message of raft. A shorter one would close the connections of a busy leader, and so cut its
+// grace short. While the node that should take over a group does not answer, the group takes no writes for this long.
+const raftTimeout = leaderGrace
