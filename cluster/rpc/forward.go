@@ -10,7 +10,8 @@ import (
 	"github.com/grantd/grantd/wire/rpcpb"
 )
 
-// forward has another node answer a service, if this node is set aside. done is false if this node has to answer.
+// forward has another node answer a service, if this node is set aside or its clock is wrong. done is false if
+// this node has to answer.
 func (s *Server) forward(ctx context.Context, service string, req *rpcpb.Request) (m *rpcpb.Response, done bool, err error) {
 	if s.cfg.ForwardTo == nil || req.GetLedShards() != nil {
 		return nil, false, nil

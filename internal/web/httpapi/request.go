@@ -103,7 +103,7 @@ func (req *request) fromDashboard() bool { return req.caller != nil }
 // serve authenticates and runs the route.
 func (req *request) serve(rt *route) {
 	req.route = rt
-	if req.forwardIfSetAside() {
+	if req.forwardToFitNode() {
 		return
 	}
 	if rt.session {

@@ -8,9 +8,9 @@ import (
 	"github.com/grantd/grantd/internal/web/forwarding"
 )
 
-// forwardIfSetAside has another node answer the request if this node is set aside. It returns false if this node has to
-// answer.
-func (req *request) forwardIfSetAside() (answered bool) {
+// forwardToFitNode has another node answer the request if this node is set aside, or its clock is wrong. It returns
+// false if this node has to answer.
+func (req *request) forwardToFitNode() (answered bool) {
 	forwarder := req.a.Forwarder
 	if forwarder == nil || req.route.local || req.fromDashboard() {
 		return false
@@ -37,7 +37,7 @@ func (req *request) forwardIfSetAside() (answered bool) {
 	case changes(r.Method):
 		req.fail(&model.Unavailable{Err: model.ErrUnknownOutcome, Reason: "the node that was to answer in place of this one did not answer"})
 	default:
-		req.fail(&problem{kind: kindNotReady, cause: err, detail: "This node is set aside, and the node that was to answer in its place did not answer. Send the request again."})
+		req.fail(&problem{kind: kindNotReady, cause: err, detail: "The node that was to answer in place of this one did not answer. Send the request again."})
 	}
 	return true
 }
