@@ -38,7 +38,7 @@ func (s *System) admitAndAwait(ctx context.Context, ref model.Ref, overloaded on
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, model.RefreshWaitTimeout) // for the queue and the refresh together
 		defer cancel()
-		begun, why = s.queueForRoom(ctx)
+		begun, why = s.queueForRoom(ctx, ref)
 	}
 	if why != nil {
 		s.counters.Overloaded.Add(1)
@@ -60,7 +60,7 @@ func (s *System) admitAndAwait(ctx context.Context, ref model.Ref, overloaded on
 
 // admit decides whether a caller must queue, or is refused. first says that no other caller waits for the account.
 // A caller that joins work under way adds no load, so it is always admitted.
-func (s *System) admit(ref model.Ref, first bool, overloaded onOverload) (queues bool, refusal *model.Unavailable) {
+func (s *System) admit(ref model.Ref, first bool, overloaded onOverload) (queues bool, refusal error) {
 	underWay := func() bool { return s.snapshots.busy(ref) }
 	if overloaded == queueCaller && s.load.HasQueue() {
 		return !underWay(), nil
@@ -68,20 +68,20 @@ func (s *System) admit(ref model.Ref, first bool, overloaded onOverload) (queues
 	if !first {
 		return false, nil
 	}
-	refusal = s.load.Admit(s.policy.MaxDelay, underWay)
-	if refusal != nil && overloaded == queueCaller {
-		return true, nil
+	why := s.load.Admit(s.policy.MaxDelay, underWay)
+	if why != nil && overloaded == refuseCaller {
+		return false, why
 	}
-	return false, refusal
+	return why != nil, nil
 }
 
 // queueForRoom counts the caller among those that wait, while it is in the node's queue.
-func (s *System) queueForRoom(ctx context.Context) (begun func(), why *model.Unavailable) {
+func (s *System) queueForRoom(ctx context.Context, ref model.Ref) (begun func(), refusal error) {
 	if !s.beginWaiting() {
 		return nil, errTooManyWaiting
 	}
 	defer s.endWaiting()
-	return s.load.Queue(ctx)
+	return s.load.Queue(ctx, ref)
 }
 
 // beginWaiting counts a caller that waits, until endWaiting is called. It reports false if too many wait already.

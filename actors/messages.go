@@ -143,12 +143,15 @@ func (s *System) ask(ctx context.Context, req request) result {
 
 // await has the account's actor get a token, and waits for it.
 func (s *System) await(ctx context.Context, req request) result {
+	if ctx.Err() != nil {
+		return result{err: model.ErrWaitTimedOut}
+	}
 	return s.send(req, func(reply <-chan result) result {
 		select {
 		case r := <-reply:
 			return r
 		case <-ctx.Done():
-			return result{err: model.CauseInFlight.Refusal(model.ScopeAccount, time.Second, "no answer within the time of the request")}
+			return result{err: model.ErrWaitTimedOut}
 		case <-s.ctx.Done():
 			return result{err: admission.ErrStopping}
 		}

@@ -130,24 +130,29 @@ func TestCallersWithoutATokenQueueOnAnOverloadedNode(t *testing.T) {
 	})
 }
 
-func TestQueuedCallersAreRefusedInTheEnd(t *testing.T) {
+func TestCallersWhoseTurnWouldComeTooLateAreRefusedEarly(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		const commit = 20 * time.Millisecond // so a node can store 25 refreshes a second
 		refs := r.accounts("demo", 600, time.Hour)
 		r.slowDisk(commit)
 		waited, errs := r.askAtRate(refs, commit/2)
 		const longest = 10 * time.Second
+		var waitOfRefused time.Duration
 		refused := 0
 		for i, err := range errs {
 			if errors.Is(err, model.ErrOverloaded) {
 				refused++
+				waitOfRefused += waited[i]
 			}
-			if waited[i] > longest || err != nil && (waited[i] < longest || !isRetryable(err)) {
+			if waited[i] > longest || err != nil && !isRetryable(err) {
 				t.Errorf("after %v: %v", waited[i], err)
 			}
 		}
 		if counted := r.system.Counters().Overloaded.Load(); refused == 0 || counted != int64(refused) {
 			t.Errorf("%d callers were refused, and %d counted", refused, counted)
+		}
+		if waitOfRefused > time.Duration(refused)*2*time.Second || refused > 280 { // The node can serve about 370.
+			t.Errorf("%d callers were refused, after %v together", refused, waitOfRefused)
 		}
 		time.Sleep(5 * time.Second)
 		if waited, errs := r.askAtRate(refs[len(refs)-1:], 0); errs[0] != nil || waited[0] > 10*commit {

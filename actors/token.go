@@ -9,6 +9,7 @@ import (
 	"github.com/grantd/grantd/actors/protocol"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/refreshqueue"
 )
 
 // Callers get tokens here. If there is none that lives long enough, they wait for a refresh, in
@@ -17,15 +18,19 @@ import (
 // Token returns the account's current token if it lives for minTTL more. Otherwise it waits
 // for a refresh until ctx ends. A fresh token does not go through the mailbox: it is read
 // from the snapshot of the account's actor, or from the store if the account has no actor.
-func (s *System) Token(ctx context.Context, ref model.Ref, minTTL time.Duration) (model.Token, error) {
+func (s *System) Token(ctx context.Context, ref model.Ref, minTTL time.Duration) (_ model.Token, err error) {
 	sh, now := s.of(ref), time.Now()
 	if err := s.mayServe(ctx, ref, now); err != nil {
 		return model.Token{}, err
 	}
-	rec := sh.peek(ref, now)
+	rec, hasActor := sh.read(ref, now)
 	now = s.now()
 	if rec != nil && rec.UseIsNews(now) {
-		defer sh.recordUse(ref) // A refresh may do that first. A refused caller counts too, so that a hold gets probes.
+		defer func() {
+			if !refreshqueue.IsRefusal(err) { // Other refused callers count, so that a hold gets probes.
+				sh.recordUse(ref) // A refresh may have done that.
+			}
+		}()
 	}
 	if rec != nil && s.integration(rec.Integration).ReplacesWithin(rec, minTTL, now) {
 		s.awaitReplacement(ctx, ref, rec.Credential.Generation)
@@ -35,7 +40,10 @@ func (s *System) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 		rec = sh.peek(ref, time.Now())
 		now = s.now()
 	}
-	if rec != nil && rec.State == model.StateActive && rec.CanServe(minTTL, now) {
+	if hasValidToken(rec, minTTL, now) {
+		if !hasActor {
+			sh.startActor(ref)
+		}
 		return s.openToken(ctx, rec)
 	}
 	r := s.askForRefresh(ctx, ref, queueCaller, func(a *account, w waiter) {
@@ -46,6 +54,9 @@ func (s *System) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 			a.hurryRetry()
 		}
 	})
+	if refreshqueue.IsRefusal(r.err) {
+		r.token, r.err = s.tokenOrRefusal(ctx, ref, minTTL, r.err)
+	}
 	if r.err != nil {
 		s.countRefused(ref, r.err)
 		r.err = sh.withTokenValidUntil(r.err, ref, minTTL)
@@ -53,6 +64,22 @@ func (s *System) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 		return model.Token{}, model.ErrClosing
 	}
 	return r.token, r.err
+}
+
+func hasValidToken(rec *model.Account, minTTL time.Duration, now time.Time) bool {
+	return rec != nil && rec.State == model.StateActive && rec.CanServe(minTTL, now)
+}
+
+// tokenOrRefusal answers a caller who has got no turn for a refresh. The schedule may have refreshed the account
+// meanwhile, and its actor has published the token then.
+func (s *System) tokenOrRefusal(ctx context.Context, ref model.Ref, minTTL time.Duration, refusal error) (model.Token, error) {
+	if ctx.Err() != nil || s.mayServe(ctx, ref, time.Now()) != nil {
+		return model.Token{}, refusal
+	}
+	if rec := s.snapshots.look(ref); hasValidToken(rec, minTTL, s.now()) {
+		return s.openToken(ctx, rec)
+	}
+	return model.Token{}, refusal
 }
 
 // recordUse has the account's actor store that a caller has asked for the token. If the node is overloaded or the
@@ -83,26 +110,39 @@ func (s *System) awaitReplacement(ctx context.Context, ref model.Ref, generation
 	})
 }
 
-// peek returns the account's record without asking its actor; nil: this node does not own
-// the shard, or there is no such account.
+// peek returns the record of [shard.read], and starts the account's actor.
 func (sh *shard) peek(ref model.Ref, now time.Time) *model.Account {
+	rec, hasActor := sh.read(ref, now)
+	if rec != nil && !hasActor {
+		sh.startActor(ref)
+	}
+	return rec
+}
+
+// read returns the account's record without asking its actor; nil: this node does not own
+// the shard, or there is no such account.
+func (sh *shard) read(ref model.Ref, now time.Time) (_ *model.Account, hasActor bool) {
 	if !sh.owned() {
-		return nil
+		return nil, false
 	}
 	published, replacing := sh.sys.snapshots.get(ref, now)
 	if published != nil {
 		sh.sys.counters.SnapshotReads.Add(1)
-		return published
+		return published, true
 	}
 	rec, _, err := sh.store.Load(ref)
 	if err != nil {
-		return nil
+		return nil, false
 	}
 	sh.sys.counters.StoreReads.Add(1)
-	if !replacing && sh.sys.counters.Actors.Load() < int64(sh.sys.policy.MaxActors) {
-		sh.signal(ref, func(*account) {}, nil) // The actor publishes a snapshot, and takes care of an interrupted refresh.
+	return &rec, replacing
+}
+
+// startActor starts the account's actor if there is room. It publishes a snapshot, and takes care of an interrupted refresh.
+func (sh *shard) startActor(ref model.Ref) {
+	if sh.sys.counters.Actors.Load() < int64(sh.sys.policy.MaxActors) {
+		sh.signal(ref, func(*account) {}, nil)
 	}
-	return &rec
 }
 
 // withTokenValidUntil adds to the error until when the present token is valid. Callers that need less
@@ -113,8 +153,8 @@ func (sh *shard) withTokenValidUntil(err error, ref model.Ref, minTTL time.Durat
 		return err
 	}
 	now := time.Now()
-	rec := sh.peek(ref, now)
-	if rec == nil || rec.State != model.StateActive || !rec.CanServe(0, now) || rec.CanServe(minTTL, now) {
+	rec, _ := sh.read(ref, now)
+	if !hasValidToken(rec, 0, now) || rec.CanServe(minTTL, now) {
 		return err
 	}
 	why := *u // others may have been told the same

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/refreshqueue"
 )
 
 // A node that gets more refreshes than it can store must refuse some, or all callers wait
@@ -56,7 +57,7 @@ type Load struct {
 	scheduled atomic.Int64
 	outcomes  atomic.Int64 // of scheduled refreshes, being committed
 
-	callers callerQueue
+	callers refreshqueue.Queue
 
 	mu                           sync.Mutex
 	schedLatency, mailbox, claim windowedMin

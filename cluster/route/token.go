@@ -7,6 +7,7 @@ import (
 
 	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/refreshqueue"
 )
 
 // errOlderOwner replaces the error of an owner that cannot tell a form that it does not know from a
@@ -89,10 +90,10 @@ func (r *Router) forwardToken(ctx context.Context, shard int, ref model.Ref, min
 
 // tokenRequest returns the request for the owner.
 func (r *Router) tokenRequest(shard int, ref model.Ref, minTTL time.Duration) *request[model.Token] {
-	needsRefresh := r.mayHoldLease(shard) && r.cfg.Leased.SeemsExpired(shard, ref, minTTL)
+	needsRefresh, _ := r.seemsExpired(shard, ref, minTTL)
 	do := func(ctx context.Context, node string) (t model.Token, err error) {
 		if needsRefresh && node != r.cfg.Self {
-			t, err = r.cfg.Peers.TokenAfterRefresh(ctx, node, ref, minTTL)
+			t, err = r.tokenAfterRefresh(ctx, node, ref, minTTL)
 		} else {
 			t, err = r.at(node).Token(ctx, ref, minTTL)
 		}
@@ -104,8 +105,32 @@ func (r *Router) tokenRequest(shard int, ref model.Ref, minTTL time.Duration) *r
 	return &request[model.Token]{shard: shard, idempotent: true, impatient: !r.cfg.JustReturned(), do: do}
 }
 
+// seemsExpired is [Leased.SeemsExpired] for any shard.
+func (r *Router) seemsExpired(shard int, ref model.Ref, minTTL time.Duration) (expired, current bool) {
+	if !r.mayHoldLease(shard) {
+		return false, false
+	}
+	return r.cfg.Leased.SeemsExpired(shard, ref, minTTL)
+}
+
+// tokenAfterRefresh queues for a refresh at another node. The caller is not refused for overload if the account has
+// a valid token by then, because the schedule has refreshed it or because this node's replica was behind.
+func (r *Router) tokenAfterRefresh(ctx context.Context, node string, ref model.Ref, minTTL time.Duration) (model.Token, error) {
+	t, err := r.cfg.Peers.TokenAfterRefresh(ctx, node, ref, minTTL)
+	if !refreshqueue.IsRefusal(err) {
+		return t, err
+	}
+	if expired, _ := r.cfg.Leased.SeemsExpired(r.cfg.ShardOf(ref), ref, minTTL); expired {
+		return t, err
+	}
+	return r.at(node).Token(ctx, ref, minTTL)
+}
+
 // replicaToken returns a replica's token, which is marked.
 func (r *Router) replicaToken(ctx context.Context, shard int, ref model.Ref, minTTL time.Duration) (model.Token, bool) {
+	if expired, current := r.seemsExpired(shard, ref, minTTL); expired && current {
+		return model.Token{}, false // No replica has a newer token than this one.
+	}
 	t, found := fromReplica(ctx, r, shard, func(ctx context.Context, o rpc.Owned) (model.Token, error) {
 		return o.ReplicaToken(ctx, ref, minTTL)
 	})

@@ -2,42 +2,77 @@ package rpc
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/refreshqueue"
 	"github.com/grantd/grantd/wire/exchange"
 )
 
+// maxQueuedRefreshes bounds the accounts whose callers queue for one other node.
+const maxQueuedRefreshes = 1 << 16
+
 var errNoTurn = model.CauseOverloaded.Refusal(model.ScopeNode, time.Second, "too many requests wait for refreshes at the account's node")
 
-// TokenAfterRefresh asks a node for a token that needs a refresh, which may take seconds. If too many such
-// requests wait there, further ones wait here, in order. That counts towards [model.RefreshWaitTimeout].
+// expiredToken is a request for a token that needs a refresh. Callers with equal requests wait together.
+type expiredToken struct {
+	ref    model.Ref
+	minTTL time.Duration
+}
+
+// TokenAfterRefresh asks a node for a token that needs a refresh, which may take seconds. Only one request for
+// each account waits at that node, and if too many accounts do, further ones queue here. Waiting here counts towards
+// [model.RefreshWaitTimeout].
+//
+// The account's other callers send their own requests afterwards. They cannot share the first one's token, which
+// may have been read before they arrived (I10).
 func (p *Peers) TokenAfterRefresh(ctx context.Context, node string, ref model.Ref, minTTL time.Duration) (model.Token, error) {
 	c := p.client(node)
 	if c == nil {
 		return model.Token{}, errPeersClosed
 	}
-	select {
-	case c.refreshing <- struct{}{}:
-		defer func() { <-c.refreshing }()
-		return p.At(node).Token(ctx, ref, minTTL)
-	default:
+	if c.refreshing.Len() >= maxQueuedRefreshes {
+		return model.Token{}, errNoTurn
 	}
-
 	limited, cancel := context.WithTimeout(ctx, model.RefreshWaitTimeout)
 	defer cancel()
-	var t model.Token
-	var err error
-	select {
-	case c.refreshing <- struct{}{}:
-		defer func() { <-c.refreshing }()
-		t, err = p.At(node).Token(limited, ref, minTTL)
-	case <-limited.Done():
-		err = fmt.Errorf("node %s: %w: %w", node, exchange.ErrNotSent, context.Cause(limited))
+
+	turn, err := c.refreshing.Wait(limited, expiredToken{ref, minTTL}, mayWaitForRefresh)
+	timeoutErr := timeoutError(turn, err)
+	asking := limited
+	switch {
+	case turn != nil && !turn.Waited:
+		asking = ctx // The node times the request out itself, and knows the cause.
+	case err != nil && !refreshqueue.IsRefusal(err):
+		// The other caller has got no token, so this request may have to wait at the node too.
+		turn, err = c.refreshing.Wait(limited, nil, mayWaitForRefresh)
 	}
-	if err != nil && limited.Err() != nil && ctx.Err() == nil { // The router would send an unanswered request again.
-		err = errNoTurn
+	if err != nil && ctx.Err() != nil {
+		return model.Token{}, fmt.Errorf("node %s: %w: %w", node, exchange.ErrNotSent, context.Cause(ctx))
+	}
+
+	var t model.Token
+	if err == nil {
+		t, err = p.At(node).Token(asking, ref, minTTL)
+	}
+	if err != nil && asking.Err() != nil && ctx.Err() == nil { // The router would send an unanswered request again.
+		err = timeoutErr
+	}
+	if turn != nil {
+		turn.End(err)
 	}
 	return t, err
+}
+
+// timeoutError returns the error for a caller whose time ends after its wait in the queue had the given result.
+func timeoutError(turn *refreshqueue.Turn, waitErr error) error {
+	if turn != nil {
+		return errNoTurn
+	}
+	if why, ok := errors.AsType[*model.Unavailable](waitErr); ok && why.Cause != "" {
+		return why
+	}
+	return model.ErrWaitTimedOut
 }

@@ -41,9 +41,9 @@ func TestRequestsForExpiredTokensWaitApart(t *testing.T) {
 			begun := time.Now()
 			var served atomic.Int64
 			var all sync.WaitGroup
-			for range callers {
+			for i := range callers {
 				all.Go(func() {
-					_, err := r.peers.TokenAfterRefresh(t.Context(), "n2", crm, time.Hour)
+					_, err := r.peers.TokenAfterRefresh(t.Context(), "n2", crm, time.Hour+time.Duration(i)) // Equal requests would share a turn.
 					if err == nil {
 						served.Add(1)
 					} else if why, ok := errors.AsType[*model.Unavailable](err); !ok || why.RetryAfter == 0 {

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/grantd/grantd/internal/monitoring/tracing"
+	"github.com/grantd/grantd/internal/refreshqueue"
 	"github.com/grantd/grantd/wire/exchange"
 	"github.com/grantd/grantd/wire/rpcpb"
 )
@@ -36,8 +37,8 @@ type Peers struct {
 // peer is the connection to another node.
 type peer struct {
 	*exchange.Client
-	waiting    chan struct{} // holds a value for each request that waits there
-	refreshing chan struct{} // the same for those of [Peers.TokenAfterRefresh]
+	waiting    chan struct{}      // holds a value for each request that waits there
+	refreshing refreshqueue.Queue // of [Peers.TokenAfterRefresh]
 }
 
 const (
@@ -74,7 +75,7 @@ func (p *Peers) client(node string) *peer {
 	}
 	cfg := p.cfg.Client
 	cfg.Dial = func(ctx context.Context) (net.Conn, error) { return p.cfg.Dial(ctx, node) }
-	c = &peer{exchange.NewClient(cfg), make(chan struct{}, mayWait), make(chan struct{}, mayWaitForRefresh)}
+	c = &peer{Client: exchange.NewClient(cfg), waiting: make(chan struct{}, mayWait)}
 	p.clients[node] = c
 	return c
 }

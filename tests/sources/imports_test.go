@@ -59,6 +59,7 @@ var importRules = []importRule{
 	{folder: "internal/model", ours: []string{}},
 	{folder: "internal/model/modeltest", ours: []string{"internal/model"}},
 	{folder: "internal/verdict", ours: []string{"internal/model"}},
+	{folder: "internal/refreshqueue", ours: []string{"internal/model"}},
 	{folder: "internal/baseurl"},
 	{folder: "internal/waitwords", ours: []string{"wire"}},
 	{folder: "internal/profilewords", ours: []string{"wire"}},
@@ -113,8 +114,8 @@ var importRules = []importRule{
 	{folder: "cluster/consensus", ours: []string{"internal/model", "internal/time/instant", "internal/time/retry", "storage", "cluster/raftlog", "cluster/ring"}, never: []string{memberlist, grpcGo, "net/http"}},
 	{folder: "cluster/fitness", ours: []string{}, never: []string{"net"}},
 	{folder: "cluster/placement", ours: []string{"internal/model", "internal/time/retry", "cluster/feature"}, never: []string{pebble, raft, memberlist, grpcGo, "net"}},
-	{folder: "cluster/rpc", ours: []string{"internal/model", "internal/input/clean", "internal/monitoring/loglimit", "internal/monitoring/tracing", "wire", "internal/registry/access", "internal/profile"}, never: []string{pebble, raft, memberlist}},
-	{folder: "cluster/route", ours: []string{"internal/model", "internal/time/retry", "wire", "cluster/rpc"}, never: []string{pebble, raft, memberlist}},
+	{folder: "cluster/rpc", ours: []string{"internal/model", "internal/refreshqueue", "internal/input/clean", "internal/monitoring/loglimit", "internal/monitoring/tracing", "wire", "internal/registry/access", "internal/profile"}, never: []string{pebble, raft, memberlist}},
+	{folder: "cluster/route", ours: []string{"internal/model", "internal/refreshqueue", "internal/time/retry", "wire", "cluster/rpc"}, never: []string{pebble, raft, memberlist}},
 	{folder: "cluster/member", ours: []string{"internal/model", "storage", "cluster"}, never: []string{ours("envelope"), ours("internal/oauth"), ours("internal/events/webhook")}},
 	{folder: "internal/registry", ours: []string{"wire", "internal/model", "internal/time/retry"}, never: registryNever},
 	// The features of the registry. The cache above imports none of them.

@@ -1,0 +1,96 @@
+package refreshqueue
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/grantd/grantd/internal/model"
+)
+
+// Without early refusals, every caller of a queue that keeps growing would get its turn at the last moment, and
+// time out during its refresh. So the queue measures its speed, and refuses those whom it will not reach in time.
+// The estimate errs towards waiting, because a caller who is refused by mistake would have got a token.
+
+const (
+	// reviewInterval is how often the queue samples its speed and looks for callers to refuse.
+	reviewInterval = 100 * time.Millisecond
+	// maxSample bounds the time of one sample. A pause, such as an election or a stalled disk, says nothing
+	// about the speed after it.
+	maxSample = 2 * reviewInterval
+	// speedWindow is the time over which the speed is averaged. Nobody is refused until the queue has been
+	// measured for that long, because the start of a burst is slower than its rest.
+	speedWindow = 2 * time.Second
+	// minWait is how long a caller waits before it is refused. Otherwise callers who ignore Retry-After would
+	// take the processors with their retries, and the slower queue would refuse ever more of them.
+	minWait = 500 * time.Millisecond
+	// reserveDivisor gives the part of a caller's time that is kept for its refresh and for errors of the estimate.
+	reserveDivisor = 8
+)
+
+// usefulUntil returns by when a caller who arrives now needs its turn.
+func usefulUntil(ctx context.Context, now time.Time) time.Time {
+	left := model.RefreshWaitTimeout
+	if deadline, ok := ctx.Deadline(); ok {
+		left = min(left, deadline.Sub(now))
+	}
+	return now.Add(left - left/reserveDivisor)
+}
+
+// speed is a moving average of how fast turns have ended since the queue was last empty.
+type speed struct {
+	sampledAt time.Time
+	measured  time.Duration // at most speedWindow
+	served    float64       // in that time
+}
+
+// sample takes a sample if one is due. ok is true if it has, and the average covers the whole window.
+func (s *speed) sample(now time.Time) (perTurn time.Duration, ok bool) {
+	elapsed := now.Sub(s.sampledAt)
+	if elapsed < reviewInterval {
+		return 0, false
+	}
+	s.sampledAt = now
+	s.measured += min(elapsed, maxSample)
+	if s.measured < speedWindow {
+		return 0, false
+	}
+	s.served *= float64(speedWindow) / float64(s.measured)
+	s.measured = speedWindow
+	return time.Duration(float64(speedWindow) / max(s.served, 1)), true
+}
+
+// review counts a turn that has ended with err, and refuses the groups whose turn will come too late.
+func (q *Queue) review(err error) {
+	if q.waiting.Len() == 0 {
+		return
+	}
+	if !IsRefusal(err) { // A turn that only led to the refusal of the leader's queue has served nobody.
+		q.speed.served++
+	}
+	now := time.Now()
+	perTurn, ok := q.speed.sample(now)
+	if !ok {
+		return
+	}
+	backlog := time.Duration(q.active) * perTurn
+	for next := q.waiting.Front(); next != nil; {
+		g := next.Value.(*group)
+		next = next.Next()
+		switch {
+		case now.Sub(g.arrived) < minWait:
+			return
+		case now.Add(backlog).After(g.deadline):
+			q.unlink(g)
+			q.finish(g, refusal(backlog))
+		default:
+			backlog += perTurn
+		}
+	}
+}
+
+// IsRefusal reports whether an error says that a node is overloaded, and so says nothing about the account.
+func IsRefusal(err error) bool {
+	why, ok := errors.AsType[*model.Unavailable](err)
+	return ok && why.Cause == model.CauseOverloaded && why.Scope == model.ScopeNode
+}
