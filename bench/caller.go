@@ -76,6 +76,19 @@ func (c *httpCaller) ask(ctx context.Context, account string, deadline time.Time
 	}
 }
 
+// askOnce implements singleCaller.
+func (c *httpCaller) askOnce(ctx context.Context, account string, deadline time.Time) (wire.Secret, error) {
+	status, body, err := c.once(ctx, account, deadline)
+	if err != nil {
+		c.close()
+		return "", err
+	}
+	if status != http.StatusOK {
+		return "", statusError(status)
+	}
+	return tokenIn(body), nil
+}
+
 // statusError is the status of an answer without a token.
 type statusError int
 

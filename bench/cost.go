@@ -101,6 +101,27 @@ func (m *meter) total() (program.Usage, error) {
 	return sum, nil
 }
 
+// peakMemory samples the memory of all processes once a second until a time, and returns the largest sum in bytes.
+func (m *meter) peakMemory(ctx context.Context, until time.Time) (peak uint64) {
+	var trees []program.Tree // found only once, because that reads all of /proc
+	m.mu.Lock()
+	for _, p := range m.processes {
+		trees = append(trees, p.Tree())
+	}
+	m.mu.Unlock()
+	for {
+		var sum uint64
+		for _, tree := range trees {
+			sum += tree.Memory()
+		}
+		peak = max(peak, sum)
+		left := time.Until(until)
+		if left <= 0 || !sleepUntil(ctx, time.Now().Add(min(left, time.Second))) {
+			return peak
+		}
+	}
+}
+
 // cost returns the cost since the last reset, for processes that write to the file system of dir. The note says
 // what is missing or inexact.
 func (m *meter) cost(per string, operations int, dir string) (cost *Cost, note string) {

@@ -14,6 +14,9 @@
 //	baddays.go    those in which the provider has a bad day
 //	harm.go       what such a day costs
 //	cost.go       processor time and bytes written, and the scenarios that measure them
+//	overload*.go  the scenario that exceeds the capacity: its run, result, medians and output
+//	expired.go    its accounts, whose tokens stay expired
+//	stream.go     its callers, who ask only once
 //	load.go       callers, and the times that they wait
 //	caller.go     one of them
 //	strategy.go   the strategies

@@ -9,7 +9,7 @@ import (
 )
 
 // WriteMarkdown writes the main figures as Markdown tables, with a row for each scenario and a column for each
-// strategy. Each bad day has a table of its own.
+// strategy. Each bad day and the scenario overload have tables of their own.
 func (r *Report) WriteMarkdown(w io.Writer) error {
 	var b strings.Builder
 	if r.Incomplete {
@@ -50,6 +50,9 @@ func (r *Report) WriteMarkdown(w io.Writer) error {
 		if t.isBadDay() {
 			t.writeMarkdownHarm(&b)
 		}
+		if t.isOverload() {
+			t.writeMarkdownOverload(&b)
+		}
 	}
 	for _, t := range r.Tables {
 		for _, note := range t.notes() {
@@ -62,7 +65,7 @@ func (r *Report) WriteMarkdown(w io.Writer) error {
 
 // writeMarkdownTable writes one figure of the scenarios that it applies to, unless there are none.
 func (r *Report) writeMarkdownTable(b *strings.Builder, title string, applies func(Table) bool, cell func(Result) string) {
-	tables := slices.DeleteFunc(slices.Clone(r.Tables), func(t Table) bool { return t.isBadDay() || !applies(t) })
+	tables := slices.DeleteFunc(slices.Clone(r.Tables), func(t Table) bool { return t.isBadDay() || t.isOverload() || !applies(t) })
 	var strategies []string
 	for _, t := range tables {
 		for _, result := range t.Results {

@@ -26,7 +26,7 @@ func colourOf(strategy string) color.RGBA {
 }
 
 // WritePlots writes plots into a folder, each as SVG and as PNG: refreshes and grants lost of all scenarios,
-// and the waits in each. It returns the names of the files.
+// the waits in each, and the timelines of the scenario overload. It returns the names of the files.
 func (r *Report) WritePlots(dir string) (files []string, err error) {
 	for _, p := range r.plots() {
 		png, err := p.picture.PNG()
@@ -65,6 +65,9 @@ func (r *Report) plots() []plot {
 	}
 	for _, t := range r.Tables {
 		plots = append(plots, plot{"waits-" + t.Scenario, t.curves()})
+		if t.isOverload() {
+			plots = append(plots, t.overloadPlots()...)
+		}
 	}
 	return slices.DeleteFunc(plots, func(p plot) bool { return p.picture == nil })
 }

@@ -51,6 +51,7 @@ type provider struct {
 	lastSecond []time.Time   // arrivals of the last second
 	peak       int
 	requests   int
+	rotations  map[string]time.Time // when each grant was refreshed; nil: that is not recorded
 
 	hanging   chan struct{}   // requests that will be dropped wait until it is closed; nil: they do not wait
 	revoked   map[string]bool // the grants that the scenario has revoked
@@ -76,7 +77,7 @@ func newProvider(config providerConfig) (p *provider, err error) {
 	p = &provider{config: config, served: make(chan error, 1), stopChanges: func() {}}
 	p.Provider, err = strict.New(strict.Options{
 		Clients: []strict.Client{c}, AccessTTL: cmp.Or(config.lifetime, accessTTL), RecordCapacity: 1, MaxGrants: config.maxGrants, Received: p.receive,
-		TokenBytes: config.tokenBytes,
+		TokenBytes: config.tokenBytes, Processed: p.noteRotation,
 	})
 	if err != nil {
 		return nil, err
@@ -126,6 +127,31 @@ func (p *provider) refreshes() (all, peak int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.requests, p.peak
+}
+
+// recordRotations resets the counts of requests, and records when each grant is refreshed from now on.
+func (p *provider) recordRotations() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.requests, p.peak, p.lastSecond = 0, 0, nil
+	p.rotations = make(map[string]time.Time)
+}
+
+func (p *provider) noteRotation(r strict.Request) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if r.Rotated && p.rotations != nil {
+		p.rotations[r.Grant] = time.Now()
+	}
+}
+
+// takeRotations stops the recording, and returns its times by grant.
+func (p *provider) takeRotations() map[string]time.Time {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	rotations := p.rotations
+	p.rotations = nil
+	return rotations
 }
 
 // hold lets requests for tokens wait until release is called. The channel gets a value when one waits.

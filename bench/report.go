@@ -73,6 +73,8 @@ type Result struct {
 	ImportWindow float64 `json:"import_window_seconds,omitempty"`
 	// Harm is set only on a bad day.
 	Harm *Harm `json:"harm,omitempty"`
+	// Overload is set only in the scenario of that name.
+	Overload *Overload `json:"overload,omitempty"`
 	// Cost is nil if it could not be measured. CostNote says why, or which of its figures is missing or inexact.
 	Cost     *Cost  `json:"cost,omitempty"`
 	CostNote string `json:"cost_note,omitempty"`
@@ -122,9 +124,12 @@ func (t Table) Write(w io.Writer) error {
 		title += fmt.Sprintf(" (median of %d runs)", len(t.Results[0].Runs))
 	}
 	fmt.Fprintf(out, "%s: %s\n", t.Scenario, title)
-	if t.isBadDay() {
+	switch {
+	case t.isBadDay():
 		t.writeHarm(out)
-	} else {
+	case t.isOverload():
+		t.writeOverload(out)
+	default:
 		t.writeWaits(out)
 	}
 	for _, note := range t.notes() {
@@ -186,6 +191,7 @@ func (t Table) notes() (notes []string) {
 			notes = append(notes, fmt.Sprintf("%s took so long to accept the accounts that its callers began %.1f s late, so its figures cannot be compared", r.Strategy, most.LateStart))
 		}
 	}
+	notes = append(notes, t.overloadNotes()...)
 	notes = append(notes, t.costNotes()...)
 	for _, l := range t.LeftOut {
 		notes = append(notes, l.Strategy+" is left out: "+l.Reason)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/grantd/grantd/bench/service"
 	"github.com/grantd/grantd/bench/strict"
@@ -32,6 +33,8 @@ type Config struct {
 	Runs int
 	// TokenBytes is the length of access tokens and refresh tokens, if they are to be longer than the provider's usual ones.
 	TokenBytes int
+	// Phase is how long the scenario overload offers each load; 0: [DefaultPhase].
+	Phase time.Duration
 	// Progress, if set, is called with the progress. Finished, if set, is called with each table when it
 	// is complete. Both are called from the goroutine of [Run].
 	Progress func(Progress)
@@ -61,6 +64,10 @@ func Run(ctx context.Context, c Config) (*Report, error) {
 		return nil, fmt.Errorf("bench: %d runs; 1 to %d are possible", c.Runs, maxRuns)
 	}
 	if err := CheckTokenBytes(c.TokenBytes); err != nil {
+		return nil, err
+	}
+	c.Phase = cmp.Or(c.Phase, DefaultPhase)
+	if err := CheckPhase(c.Phase); err != nil {
 		return nil, err
 	}
 	r := &runner{Config: c, report: newReport(c.Strategies)}
@@ -145,7 +152,7 @@ func (r *runner) runTrial(ctx context.Context, s *Scenario, strategy Strategy, r
 	progress("")
 	for attempt := 1; ; attempt++ {
 		t := &trial{
-			strategy: strategy, scenario: *s, kills: r.Kills, tokenBytes: r.TokenBytes,
+			strategy: strategy, scenario: *s, kills: r.Kills, tokenBytes: r.TokenBytes, phase: r.Phase,
 			progress: progress, mayRestart: attempt < importAttempts,
 		}
 		result, err := t.run(ctx, r.Program)

@@ -57,6 +57,7 @@ func combine(runs []Result, statistic func([]float64) float64) Result {
 			Max:  over(served, func(r Result) float64 { return r.Waits.Max }),
 		},
 	}
+	all.Overload = combineOverloads(runs, statistic)
 	all.Cost = combineCosts(runs, statistic)
 	for _, r := range runs {
 		if r.Cost == nil { // Its note says why the cost is missing.

@@ -15,7 +15,6 @@ import (
 
 	"github.com/grantd/grantd/bench/fill"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/wire"
 )
 
 const (
@@ -148,15 +147,7 @@ func scaleRef(account int) model.Ref {
 
 // fill imports and refreshes one account, stops the nodes, and writes the other accounts into their stores.
 func (r *ScaleReport) fill(ctx context.Context, c ScaleConfig, m *nodeManager) error {
-	first := scaleRef(0)
-	g, _, err := m.env.provider.grant(first.ID, time.Now())
-	if err != nil {
-		return err
-	}
-	if err := importAll(ctx, m.api, slices.All([]wire.NewAccount{accountOf(first.Tenant, g)})); err != nil {
-		return err
-	}
-	if _, err := m.api.Token(ctx, first.String(), 0); err != nil {
+	if err := m.addTemplate(ctx, scaleRef(0)); err != nil {
 		return err
 	}
 	if err := m.end(); err != nil {
@@ -173,7 +164,7 @@ func (r *ScaleReport) fill(ctx context.Context, c ScaleConfig, m *nodeManager) e
 	for _, n := range m.nodes {
 		what.Stores = append(what.Stores, m.env.path(n.name, "store"))
 		if c.UnusedPercent > 0 {
-			n.environ = append(n.environ, "GRANTD_REFRESH_REST_AFTER=7d")
+			n.environ = append(n.environ, restSetting)
 		}
 	}
 	filled := make(chan error, 1)

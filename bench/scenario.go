@@ -121,6 +121,7 @@ func Scenarios() []Scenario {
 		fresh(),
 		refreshCost(),
 		readCost(),
+		overload(),
 	}
 }
 

@@ -80,5 +80,10 @@ type caller interface {
 	close()
 }
 
+// singleCaller is a caller that can also ask without trying again.
+type singleCaller interface {
+	askOnce(ctx context.Context, account string, deadline time.Time) (wire.Secret, error)
+}
+
 // errLate means that the caller has hung up.
 var errLate = errors.New("there was no token in time")

@@ -23,6 +23,7 @@ type trial struct {
 	scenario   Scenario
 	kills      int
 	tokenBytes int
+	phase      time.Duration // see [Config]
 	progress   func(detail string)
 	// mayRestart lets the trial fail with a [slowImportError] instead of beginning late.
 	mayRestart bool
@@ -37,6 +38,7 @@ type trial struct {
 	pendingChange func(context.Context, *provider)
 	lateStart     time.Duration // see [Result]
 	harm          harmTally
+	overload      *Overload // see [Result]
 }
 
 // account is an account as the strategy got it.
@@ -90,7 +92,7 @@ func (t *trial) run(ctx context.Context, program string) (result Result, err err
 // cost returns the cost of the scenario, which has just ended with so many reads. All refreshes count, because
 // the provider has held them until the measurement began.
 func (t *trial) cost(reads int) (cost *Cost, note string) {
-	if t.scenario.left >= accessTTL {
+	if onlyReads := t.scenario.left >= accessTTL && t.overload == nil; onlyReads {
 		return t.env.meter.cost(PerRead, reads, t.env.dir)
 	}
 	refreshes, _ := t.provider.refreshes()
@@ -114,7 +116,7 @@ func (t *trial) result(ctx context.Context, w *waits) Result {
 		Strategy: t.strategy.Name, Accounts: len(t.accounts), Requests: int(w.times.TotalCount()) + w.failed, Failed: w.failed,
 		Waits: waitsOf(w.times), ValidP99: waitsOf(w.valid).P99,
 		PerSecond: w.perSecond, LateStart: t.lateStart.Seconds(), rival: t.strategy.rival,
-		ImportPerSecond: t.imports.rate(), ImportWindow: t.scenario.importWindow.Seconds(),
+		ImportPerSecond: t.imports.rate(), ImportWindow: t.scenario.importWindow.Seconds(), Overload: t.overload,
 	}
 	result.Cost, result.CostNote = t.cost(result.Requests)
 	t.provider.recover()

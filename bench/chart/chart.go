@@ -68,6 +68,41 @@ func (c Chart) Curves(xTicks []Tick) *Picture {
 		p.addLine(gridColor, 1, Point{at, top}, Point{at, bottom})
 		p.addLabel(tick.Label, Point{at, bottom + 2*gap}, middle)
 	}
+	c.addLines(p, x, y)
+	return p
+}
+
+// Scale is how an axis spreads its values.
+type Scale int
+
+// The scales. A logarithmic one needs positive values.
+const (
+	Linear Scale = iota
+	Logarithmic
+)
+
+// Timeline draws a line for each series, with X as the time from zero. It marks where each phase begins.
+func (c Chart) Timeline(scale Scale, phases []Tick) *Picture {
+	smallest, largest := c.bounds()
+	x := linearAxis(largest.X, left, right)
+	y := linearAxis(largest.Y, bottom, top)
+	if scale == Logarithmic {
+		y = logAxis(smallest.Y/2, largest.Y*2, bottom, top)
+	}
+	p := c.frame(y)
+	for _, tick := range x.ticks {
+		p.addLabel(tick.Label, Point{x.pixel(tick.Value), bottom + 2*gap}, middle)
+	}
+	for _, phase := range phases {
+		at := x.pixel(phase.Value)
+		p.addLine(axisColor, 1, Point{at, top}, Point{at, bottom})
+		p.addLabel(phase.Label, Point{at + gap, top + 2*gap}, start)
+	}
+	c.addLines(p, x, y)
+	return p
+}
+
+func (c Chart) addLines(p *Picture, x, y axis) {
 	for _, s := range c.Series {
 		var pixels []Point
 		for _, point := range s.Points {
@@ -75,7 +110,6 @@ func (c Chart) Curves(xTicks []Tick) *Picture {
 		}
 		p.addLine(s.Color, 2, pixels...)
 	}
-	return p
 }
 
 // bounds returns the corners of the rectangle that holds all points.

@@ -35,10 +35,12 @@ func TestBothFormatsShowTheData(t *testing.T) {
 		picture *Picture
 		highest int // of the red pixels in the middle column
 	}{
-		"a full bar":    {of(Point{0, 100}).Bars([]string{"a"}), top},
-		"half a bar":    {of(Point{0, 100}, Point{1, 50}).Bars([]string{"a", "b", "c"}), (top + bottom) / 2},
-		"a bar of zero": {of(Point{0, 0}).Bars([]string{"a"}), bottom},
-		"a flat curve":  {of(Point{1, 4}, Point{100, 4}).Curves(nil), (top+bottom)/2 - 1},
+		"a full bar":     {of(Point{0, 100}).Bars([]string{"a"}), top},
+		"half a bar":     {of(Point{0, 100}, Point{1, 50}).Bars([]string{"a", "b", "c"}), (top + bottom) / 2},
+		"a bar of zero":  {of(Point{0, 0}).Bars([]string{"a"}), bottom},
+		"a timeline":     {of(Point{0, 0}, Point{10, 50}, Point{90, 50}, Point{100, 100}).Timeline(Linear, nil), (top+bottom)/2 - 1},
+		"a log timeline": {of(Point{0, 4}, Point{100, 4}).Timeline(Logarithmic, []Tick{{10, "a"}}), (top+bottom)/2 - 1},
+		"a flat curve":   {of(Point{1, 4}, Point{100, 4}).Curves(nil), (top+bottom)/2 - 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var svg struct {

@@ -1,4 +1,4 @@
-// Package chart draws the benchmark's two kinds of charts, as SVG and as PNG.
+// Package chart draws the benchmark's charts, as SVG and as PNG.
 //
 // Libraries for charts bring tens of thousands of lines, which every first build of grantd would compile.
 package chart

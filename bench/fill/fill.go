@@ -51,6 +51,8 @@ type Config struct {
 	Ref func(number int) model.Ref
 	// Grant makes the tokens of an account. It is called concurrently.
 	Grant func() (access, refresh model.Secret, err error)
+	// GrantOf, if set, replaces Grant for a caller that must know which account has which tokens.
+	GrantOf func(number int) (access, refresh model.Secret)
 	// Pause is how long after the end of the writing the first refresh is due.
 	Pause time.Duration
 	// Rests reports whether an account is written as a resting one.
@@ -258,9 +260,17 @@ func (f *filler) moments(shard uint16) schedule.Moments {
 	return schedule.Moments{Shard: int(shard), Step: schedule.StepFor(f.period() / time.Duration(inUse))}
 }
 
+func (f *filler) tokens(number int) (access, refresh model.Secret, err error) {
+	if f.GrantOf == nil {
+		return f.Grant()
+	}
+	access, refresh = f.GrantOf(number)
+	return access, refresh, nil
+}
+
 // account returns the record of an account with a grant of its own.
 func (f *filler) account(ctx context.Context, number int, due time.Time) (a model.Account, err error) {
-	access, refresh, err := f.Grant()
+	access, refresh, err := f.tokens(number)
 	if err != nil {
 		return a, err
 	}

@@ -8,6 +8,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -26,6 +27,7 @@ type benchFlags struct {
 	strategies, scenarios string
 	kills, runs           int
 	tokenBytes            int
+	phase                 time.Duration
 	plots, json, markdown string
 	other                 bench.Other
 }
@@ -43,6 +45,10 @@ that kill processes and for the bad days: revoked, refused and tenant-hangs.
 REFRESHES counts the requests to the provider, and PEAK/S the most of them within a second. P50 to
 MAX are the waits of callers who got a token. P99 IF VALID covers only those whose token needed no
 refresh. TOKENS/S is the highest rate of reads, which only the scenario fresh measures.
+IMPORTS/S is how many accounts a second the strategy imported.
+
+The scenario overload has rows for each phase: the expired tokens that callers asked for (offered),
+the refreshes that the provider completed, and the new tokens that callers received (delivered).
 
 The cost is the processor time and the bytes written of all processes of a strategy, for each
 refresh, or for each read if no token expires. The cost of a refresh includes the scenario's
@@ -50,6 +56,9 @@ reads. It is measured on Linux only.
 
 A single run can be far off on a busy machine. With --runs, the strategies take turns in each
 scenario, and the tables show the median of each figure, with its smallest and largest value.
+
+To compare with another build of grantd, add @ and its path to the name of a strategy, as in
+--strategies grantd-3,grantd-3@./old.
 
 To measure another token manager too, start it, and give --url or --command. In their values,
 {account} is replaced by the name of an account.
@@ -61,6 +70,7 @@ To measure another token manager too, start it, and give --url or --command. In 
 			fs.IntVar(&o.kills, "kills", bench.DefaultKills, "`number` of times that a process is killed in each scenario that kills processes. The scenario named stays-away uses one twentieth of this number")
 			fs.IntVar(&o.runs, "runs", 1, "`number` of times that each strategy runs in each scenario")
 			fs.IntVar(&o.tokenBytes, "token-bytes", 0, "pad access tokens and refresh tokens to this `length`")
+			flags.Duration(fs, &o.phase, "phase", bench.DefaultPhase, "`time` for which the scenario overload offers each load")
 			fs.StringVar(&o.markdown, "markdown", "", "write the main figures as Markdown tables to a `file`")
 			fs.StringVar(&o.plots, "plots", "", "write plots as SVG and PNG into a `folder`")
 			fs.StringVar(&o.json, "json", "", "write all figures to a `file`")
@@ -97,8 +107,12 @@ func optInMark(optIn bool) string {
 
 // config returns the benchmark that the flags describe, without another token manager.
 func (o *benchFlags) config() (c bench.Config, err error) {
-	c = bench.Config{Kills: o.kills, Runs: o.runs, TokenBytes: o.tokenBytes}
-	if c.Strategies, err = chosen(o.strategies, "strategy", bench.Strategies(), func(s bench.Strategy) string { return s.Name }); err != nil {
+	c = bench.Config{Kills: o.kills, Runs: o.runs, TokenBytes: o.tokenBytes, Phase: o.phase}
+	builds, err := otherBuilds(o.strategies)
+	if err != nil {
+		return c, err
+	}
+	if c.Strategies, err = chosen(o.strategies, "strategy", append(bench.Strategies(), builds...), func(s bench.Strategy) string { return s.Name }); err != nil {
 		return c, err
 	}
 	if c.Scenarios, err = chosen(o.scenarios, "scenario", bench.Scenarios(), func(s bench.Scenario) string { return s.Name }); err != nil {
@@ -113,6 +127,29 @@ func (o *benchFlags) config() (c bench.Config, err error) {
 	return c, nil
 }
 
+// otherBuilds returns a strategy for each name of the form STRATEGY@PROGRAM in a list.
+func otherBuilds(names string) ([]bench.Strategy, error) {
+	var builds []bench.Strategy
+	all := bench.Strategies()
+	for name := range strings.SplitSeq(names, ",") {
+		name = strings.TrimSpace(name)
+		base, program, hasProgram := strings.Cut(name, "@")
+		at := slices.IndexFunc(all, func(s bench.Strategy) bool { return s.Name == base })
+		if !hasProgram || at < 0 {
+			continue
+		}
+		path, err := exec.LookPath(program)
+		if err != nil {
+			return nil, command.Usagef("the strategy %q needs a program after the @: %v", name, err)
+		}
+		build := all[at]
+		build.Name = name
+		build.Program = path
+		builds = append(builds, build)
+	}
+	return builds, nil
+}
+
 func (o *benchFlags) run(ctx context.Context, in *command.Input) error {
 	program, err := os.Executable()
 	if err != nil {
@@ -123,6 +160,9 @@ func (o *benchFlags) run(ctx context.Context, in *command.Input) error {
 	}
 	if o.runs < 1 {
 		return command.Usagef("--runs must be at least 1")
+	}
+	if err := bench.CheckPhase(o.phase); err != nil {
+		return command.Usagef("%v", err)
 	}
 	c, err := o.config()
 	if err != nil {

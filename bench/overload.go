@@ -1,0 +1,231 @@
+package bench
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// DefaultPhase is how long the scenario overload offers each load.
+const DefaultPhase = 30 * time.Second
+
+const (
+	maxPhase = 2 * time.Minute
+	// validRate is how many callers a second ask for valid tokens beside the others.
+	validRate = 200
+	// capacityCallers ask without a pause to measure the capacity. They keep a strategy busy without overloading it.
+	capacityCallers = 256
+	// expectedCapacity sizes the supply of accounts for that. A faster strategy is measured for a shorter time.
+	expectedCapacity = 2000
+)
+
+// CheckPhase returns an error unless the phases of the scenario overload can have the length.
+func CheckPhase(length time.Duration) error {
+	inRange := time.Second <= length && length <= maxPhase
+	if !inRange || length%time.Second != 0 {
+		return fmt.Errorf("bench: a phase of %v; whole seconds from 1s to %v are possible", length, maxPhase)
+	}
+	return nil
+}
+
+// overload is the scenario that offers a strategy more expired tokens than it can refresh.
+func overload() Scenario {
+	return Scenario{
+		Name: "overload", Title: "expired tokens at 0.5, 1 and 3 times the capacity, beside 200 valid ones a second", OptIn: true,
+		accounts: freshAccounts, left: accessTTL, faults: answersAfter(answerTime), noHalfway: true,
+		run: func(ctx context.Context, t *trial) (*waits, error) {
+			if t.strategy.foreign {
+				return nil, fmt.Errorf("%w: it adds accounts during the run", errOmitted)
+			}
+			o := &overloadRun{trial: t, next: len(t.accounts)}
+			return o.run(ctx)
+		},
+	}
+}
+
+// span is a time range of a run, without its end.
+type span struct{ from, to time.Duration }
+
+func (s span) contains(at time.Duration) bool { return s.from <= at && at < s.to }
+func (s span) seconds() float64               { return (s.to - s.from).Seconds() }
+
+// phasePlan is a phase with its load, as a multiple of the capacity.
+type phasePlan struct {
+	span
+	name string
+	load float64
+}
+
+// planPhases returns the phases. The last one is the recovery, which needs more than its share of a short run.
+func planPhases(length time.Duration) []phasePlan {
+	return []phasePlan{
+		{span{0, length}, "0.5x", 0.5},
+		{span{length, 2 * length}, "1x", 1},
+		{span{2 * length, 3 * length}, "3x", 3},
+		{span{3 * length, 3*length + min(2*length, DefaultPhase)}, "recovery", 0.5},
+	}
+}
+
+// evenCalls returns calls at a rate, which still lack their accounts.
+func evenCalls(s span, perSecond float64) []call {
+	calls := make([]call, int(math.Ceil(perSecond*s.seconds())))
+	for i := range calls {
+		calls[i].at = s.from + (s.to-s.from)*time.Duration(i)/time.Duration(len(calls))
+	}
+	return calls
+}
+
+// overloadRun is a trial in the scenario overload. The scenario's own accounts have valid tokens. All later ones
+// have expired tokens, and each gets one caller.
+type overloadRun struct {
+	*trial
+	next int // the first expired account that nobody has asked for
+}
+
+func (o *overloadRun) run(ctx context.Context) (*waits, error) {
+	o.provider.release()
+	capacity, err := o.measureCapacity(ctx)
+	if err != nil {
+		return nil, err
+	}
+	record := &overloadRecord{capacity: capacity, phases: planPhases(o.phase)}
+	for _, p := range record.phases {
+		record.expired = append(record.expired, evenCalls(p.span, p.load*capacity)...)
+	}
+	if err := o.prepare(ctx, len(record.expired)); err != nil {
+		return nil, err
+	}
+	for i := range record.expired {
+		record.expired[i].account = o.next + i
+	}
+	record.valid = o.validCalls(record.recovery().to)
+	o.offer(ctx, record)
+	o.overload = record.summary()
+	return record.waits(), nil
+}
+
+// prepare warms the strategy up, and leaves it with at least so many unused accounts whose tokens have expired.
+func (o *overloadRun) prepare(ctx context.Context, accounts int) error {
+	warmUpTime := o.phase / 10
+	if missing := o.next + supplyFor(warmUpTime) + accounts - len(o.accounts); missing > 0 {
+		o.progress(fmt.Sprintf(", adding %d accounts", missing))
+		if err := o.addExpired(ctx, missing); err != nil {
+			return err
+		}
+	}
+	eachValid := make([]request, o.scenario.accounts)
+	for i := range eachValid {
+		eachValid[i].account = i
+	}
+	o.load(ctx, eachValid, freshCallers)
+	o.refreshRate(ctx, warmUpTime)
+	return ctx.Err()
+}
+
+// supplyFor returns how many accounts refreshRate uses at most.
+func supplyFor(length time.Duration) int { return int(expectedCapacity * length.Seconds()) }
+
+// measureCapacity returns how many refreshes a second the strategy completes beside the callers with valid tokens.
+func (o *overloadRun) measureCapacity(ctx context.Context) (float64, error) {
+	length := o.phase / 3
+	if err := o.prepare(ctx, supplyFor(length)); err != nil {
+		return 0, err
+	}
+	o.progress(", capacity")
+	valid := o.newStream(maxValidCallers)
+	var work sync.WaitGroup
+	work.Go(func() { valid.send(ctx, time.Now(), o.validCalls(length)) })
+	capacity := o.refreshRate(ctx, length)
+	work.Wait()
+	if capacity == 0 && ctx.Err() == nil {
+		return 0, errors.New("bench: no caller got a new token, so the capacity is unknown")
+	}
+	return capacity, ctx.Err()
+}
+
+// refreshRate lets callers ask for one expired token after the other, and returns how many they got a second.
+func (o *overloadRun) refreshRate(ctx context.Context, length time.Duration) float64 {
+	supply := supplyFor(length)
+	var taken atomic.Int64
+	begin := time.Now()
+	all := o.startCallers(capacityCallers, func(c caller, into *waits) {
+		for ctx.Err() == nil {
+			number := int(taken.Add(1)) - 1
+			if number >= supply {
+				return
+			}
+			o.ask(ctx, c, request{account: o.next + number}, time.Now(), into)
+			if time.Since(begin) >= length {
+				return
+			}
+		}
+	}).wait()
+	o.next += min(supply, int(taken.Load()))
+	return float64(all.times.TotalCount()) / time.Since(begin).Seconds()
+}
+
+func (o *overloadRun) validCalls(length time.Duration) []call {
+	calls := evenCalls(span{0, length}, validRate)
+	for i := range calls {
+		calls[i].account = i % o.scenario.accounts
+	}
+	return calls
+}
+
+// offer sends the calls of a record, and completes it with what happened.
+func (o *overloadRun) offer(ctx context.Context, record *overloadRecord) {
+	valid := o.newStream(maxValidCallers)
+	expired := o.newStream(maxExpiredCallers())
+	elections := o.countElections(ctx)
+	o.provider.recordRotations()
+	o.env.meter.reset()
+	begin := time.Now()
+	var work sync.WaitGroup
+	work.Go(func() { valid.send(ctx, begin, record.valid) })
+	work.Go(func() { expired.send(ctx, begin, record.expired) })
+	work.Go(func() { record.leaderChanges = o.watchLeaders(ctx, begin, record.phases, elections) })
+	for _, p := range record.phases {
+		o.progress(fmt.Sprintf(", phase %s, %.0f expired tokens a second", p.name, p.load*record.capacity))
+		record.peakMemory = append(record.peakMemory, o.env.meter.peakMemory(ctx, begin.Add(p.to)))
+	}
+	work.Wait()
+	rotations := o.provider.takeRotations()
+	record.refreshed = make(map[int]time.Duration)
+	for _, c := range record.expired {
+		if at, ok := rotations[o.accounts[c.account].id]; ok {
+			record.refreshed[c.account] = at.Sub(begin)
+		}
+	}
+}
+
+// countElections returns how often a node has become a leader; nil: the strategy does not report that.
+func (o *overloadRun) countElections(ctx context.Context) *int {
+	nodes, ok := o.manager.(*nodeManager)
+	if !ok {
+		return nil
+	}
+	metrics, err := nodes.usage(ctx)
+	count, reported := metrics["grantd_leader_changes_total"]
+	if err != nil || !reported { // A node that is too busy to answer must not cost the other results.
+		return nil
+	}
+	return new(int(count))
+}
+
+// watchLeaders returns the leader changes in each phase, given the count of elections before the first.
+func (o *overloadRun) watchLeaders(ctx context.Context, begin time.Time, phases []phasePlan, before *int) []*int {
+	changes := make([]*int, len(phases))
+	for i, p := range phases {
+		sleepUntil(ctx, begin.Add(p.to))
+		after := o.countElections(ctx)
+		if before != nil && after != nil {
+			changes[i] = new(*after - *before)
+		}
+		before = after
+	}
+	return changes
+}
