@@ -83,6 +83,9 @@ func (f *failover) RoundTrip(req *http.Request) (*http.Response, error) {
 			return res, nil
 		}
 		f.first.CompareAndSwap(i%count, (i+1)%count) // also after a timeout, so that the next call avoids this node
+		if err == nil && wire.Code(res.Header.Get(headerError)) == wire.CodeOverloaded {
+			return res, nil // Another node would forward the request to the same leader.
+		}
 		if i+1 == first+count || isOver(req.Context()) || !untouched && !harmlessTwice(req) {
 			return res, err
 		}

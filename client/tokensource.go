@@ -71,6 +71,8 @@ type TokenSource struct {
 	// last is the token in hand; nil: none. It is an atomic pointer also because fmt
 	// does not follow those.
 	last atomic.Pointer[held]
+	// overload is set if grantd has refused the last lookup for lack of capacity.
+	overload atomic.Pointer[overload]
 
 	mu sync.Mutex // held to change last and reported together
 	// reported is 1 + the newest generation that was reported as refused; 0: none.
@@ -172,7 +174,8 @@ func (s *TokenSource) oauth2Expiry(t wire.Token) time.Time {
 
 // Get returns a valid token. Final errors (needs_reauth, disconnected, not_found, a
 // refused API key) are returned at once, and the token in hand is dropped. Other errors
-// are returned only if the token in hand is not valid.
+// are returned only if the token in hand is not valid. If grantd has no capacity for a refresh, that
+// error is returned without a request until Retry-After has passed, and its RetryAfter is lengthened at random.
 func (s *TokenSource) Get(ctx context.Context) (wire.Token, error) {
 	h := s.last.Load()
 	if h.fresh() {
@@ -244,19 +247,26 @@ func (s *TokenSource) lookup(ctx context.Context) (wire.Token, error) {
 // read asks grantd and remembers the answer.
 func (s *TokenSource) read(ctx context.Context) (wire.Token, error) {
 	before := s.last.Load()
+	if o := s.overload.Load(); o.active() && !before.valid() {
+		return wire.Token{}, o.err()
+	}
 	got, err := s.fetch(ctx)
 	if err == nil && got.lifetime > 0 && !got.valid() {
 		got, err = s.fetch(ctx) // the process was suspended while the answer was on its way
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	h := s.last.Load()
+	h, o := s.last.Load(), overloadOf(err, s.clock)
+	s.overload.Store(o)
 	switch {
+	case o != nil && !h.valid():
+		s.last.Store(nil)
+		return wire.Token{}, o.err()
 	case final(err), err != nil && !h.valid():
 		s.last.Store(nil)
 		return wire.Token{}, err
 	case err != nil:
-		got = h.paused(pause(err))
+		got = h.paused(h.renewalPause(err))
 	case got.token.Generation < s.reported, before != nil && h == nil:
 		return got.token, nil // the token was refused or dropped while the lookup was under way
 	case (got.token.Replica || h != before) && h.valid() && h.token.Generation > got.token.Generation:
@@ -340,6 +350,7 @@ func (s *TokenSource) report(ctx context.Context, generation uint64) error {
 		return err
 	}
 	s.reported = generation + 1
+	s.overload.Store(nil)
 	if err == nil {
 		s.replaced = startStopwatch(s.clock)
 	}

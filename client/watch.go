@@ -77,7 +77,7 @@ func watchPause(failures int, err error) time.Duration {
 	d := min(watchMin<<min(failures-1, 10), watchMax)
 	d = d/2 + rand.N(d/2)
 	if e, ok := errors.AsType[*Error](err); ok {
-		d = max(d, e.RetryAfter)
+		d = max(d, spread(e.RetryAfter, e.RetryAfter))
 	}
 	return d
 }

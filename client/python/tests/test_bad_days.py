@@ -45,7 +45,7 @@ def test_retry_after_is_respected(serve, clock):
     server = serve(in_turn(token_answer(1), problem(503, "overloaded", **{"Retry-After": 20}), token_answer(2)))
     account = account_at(server)
     generations = []
-    for seconds in (0, 301, 19, 2):
+    for seconds in (0, 301, 19, 22):
         clock.now += seconds
         generations.append(account.token().generation)
     assert (generations, len(server.requests)) == ([1, 1, 1, 2], 3)

@@ -2,6 +2,7 @@ import type * as api from './api.gen.js'
 import { errorOf, parse, search, unreachable, type Connection, type Query } from './connection.js'
 import { GrantdError, isTemporary } from './errors.js'
 import type { Typed } from './narrowing.js'
+import { spread } from './overload.js'
 import { SECOND, sleep, within } from './time.js'
 
 /** An event of the stream. Pass its `position` as `after` to continue behind it. */
@@ -26,7 +27,7 @@ export class Backoff {
   /** Waits until the next attempt is due, or throws the error if another attempt cannot help. */
   async after(error: unknown, signal: AbortSignal | undefined): Promise<void> {
     if (!isTemporary(error)) throw error
-    await this.pause(error.retryAfter ?? 0, signal)
+    await this.pause(spread(error.retryAfter ?? 0), signal)
   }
 
   /** Waits until the next attempt is due, and at least for some seconds. */

@@ -2,6 +2,7 @@ import type * as api from './api.gen.js'
 import type { Connection, Query, RequestOptions } from './connection.js'
 import { GrantdError, isTemporary } from './errors.js'
 import { keyOf, queryOf, type Narrowing } from './narrow.js'
+import { Overload, pauseAfter, renewalPause, RETRY_PAUSE } from './overload.js'
 import { keepRecent } from './recent.js'
 import { conceal, type WithSecrets } from './secret.js'
 import { MINUTE, SECOND, Stopwatch, within } from './time.js'
@@ -15,8 +16,6 @@ type TokenOf<T> = T extends unknown
 /** An account's credential, with what a caller needs to use it. `type` says which kind it is. */
 export type Token = TokenOf<api.Token>
 
-/** How long a token is used without asking again, after grantd had no better one or did not answer. */
-const RETRY_PAUSE = SECOND
 /** How long callers wait for a slow grantd while the cached token is still valid. */
 const PATIENCE = SECOND
 /** The same if a refresh ends that token. It outlasts grantd's own wait for the refresh. */
@@ -97,6 +96,8 @@ export class TokenCache {
   #replaced: { generation: number; clock: Stopwatch } | undefined
   /** The last report, if grantd does not want it repeated yet. */
   #heldBack: { generation: number; clock: Stopwatch; error: GrantdError } | undefined
+  /** Is set if grantd has refused the last lookup for lack of capacity. */
+  #overload: Overload | undefined
   /** Runs since a refused API key or password was last read again. */
   #lastReread: Stopwatch | undefined
   /** How the provider's API reports errors. It is kept after the token is gone. */
@@ -221,6 +222,7 @@ export class TokenCache {
 
   #store(entry: Entry | undefined): void {
     this.#entry = entry
+    this.#overload = undefined
     this.#changes++
     if (!entry) return
     this.rule = entry.token.api_errors
@@ -238,6 +240,7 @@ export class TokenCache {
   }
 
   async #lookUp(minTtl: number): Promise<Token> {
+    if (this.#overload?.blocks(minTtl) && !this.#valid()) throw this.#overload.error()
     const changes = this.#changes
     try {
       const entry = await this.#request(minTtl).catch((error: unknown) => {
@@ -249,8 +252,9 @@ export class TokenCache {
     } catch (error) {
       if (!isTemporary(error)) this.#store(undefined)
       const cached = this.#valid()
-      if (!cached) throw error
-      cached.keepQuiet(pauseAfter(error), Infinity)
+      this.#overload = Overload.of(error, minTtl)
+      if (!cached) throw this.#overload?.error() ?? error
+      cached.keepQuiet(renewalPause(error, cached.remaining), Infinity)
       return cached.token
     }
   }
@@ -324,10 +328,6 @@ function narrowingOf(token: Token | api.Token): Narrowing | undefined {
 
 function hasNoNewToken(error: unknown): boolean {
   return error instanceof GrantdError && ['provider_unavailable', 'misconfigured', 'no_quorum'].includes(error.code)
-}
-
-function pauseAfter(error: unknown): number {
-  return isTemporary(error) && error.retryAfter ? Math.min(error.retryAfter * SECOND, MINUTE) : RETRY_PAUSE
 }
 
 /** Returns the access token of an account that has one. */

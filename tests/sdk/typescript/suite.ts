@@ -2,6 +2,7 @@
 import './cases.test.js'
 import './tokens.test.js'
 import './narrow.test.js'
+import './overload.test.js'
 import './fetch.test.js'
 import './events.test.js'
 import './client.test.js'

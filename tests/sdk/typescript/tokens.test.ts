@@ -40,7 +40,7 @@ describe('the cache of tokens', () => {
   test('outlasts an outage, and asks no sooner than Retry-After says', async (t) => {
     const clocks = stopClocks(t)
     const { account, requests } = accountWith(token(1), problem(503, 'overloaded', { 'Retry-After': '20' }), token(2))
-    for (const [seconds, want, asked] of [[0, 1, 1], [400, 1, 2], [19, 1, 2], [2, 2, 3]] as const) {
+    for (const [seconds, want, asked] of [[0, 1, 1], [400, 1, 2], [19, 1, 2], [22, 2, 3]] as const) {
       clocks.pass(seconds)
       assert.deepEqual([await account.accessToken(), requests.length], [`token-${want}`, asked])
     }

@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, Generic, TypeVar
 from ._codec import decode
 from ._errors import GrantdError
 from ._nodes import Nodes
+from ._overload import spread
 from .models import AccountInfo, Event
 
 if TYPE_CHECKING:
@@ -188,7 +189,8 @@ class Reader:
             self._pause_after(error)
 
     def _pause_after(self, error: GrantdError) -> None:
-        pause = max(random.uniform(self._pause / 2, self._pause), error.retry_after or 0)  # noqa: S311 - This only spreads the load.
+        retry_after = error.retry_after or 0
+        pause = max(random.uniform(self._pause / 2, self._pause), spread(retry_after, retry_after))  # noqa: S311 - This only spreads the load.
         self._pause = min(self._pause * 2, _LONGEST_PAUSE)
         _log.warning("Reading events again in %.1f seconds: %s", pause, error)
         with contextlib.suppress(queue.Empty):

@@ -36,7 +36,6 @@ _MAX_IDLE = 30
 _MAX_ANSWER = 16 << 20
 # With these codes, a node speaks only for itself, so another node may do better.
 _TROUBLE_OF_ONE_NODE = {"unreachable", "unexpected_answer", "not_ready", "no_quorum", "overloaded", "earlier_version"}
-_NOT_EXECUTED = {"not_ready", "overloaded"}
 
 
 class _Idle(NamedTuple):
@@ -138,7 +137,9 @@ class Attempt:
         if code not in _TROUBLE_OF_ONE_NODE:
             return False
         self.nodes.leave(self.node)
-        return not self.is_last and (self.repeatable or not sent or code in _NOT_EXECUTED)
+        if code == "overloaded":
+            return False  # Another node would forward the request to the same leader.
+        return not self.is_last and (self.repeatable or not sent or code == "not_ready")
 
     def give_up(self) -> None:
         """Leave the node, because the caller has stopped waiting for it."""

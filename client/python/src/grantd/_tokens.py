@@ -18,15 +18,13 @@ from ._duration import encode_duration
 from ._errors import GrantdError
 from ._narrow import NarrowQuery, query_of
 from ._nodes import Nodes
+from ._overload import PAUSE, Overload, pause_after, renewal_pause
 from .models import Token
 
 T = TypeVar("T")
 
 _log = logging.getLogger("grantd")
 
-# How long the cached token is used after grantd could not be asked, or had no better one.
-_PAUSE = 1
-_MAX_PAUSE = 60
 # How long callers wait for a slow grantd while the cached token is still valid.
 _PATIENCE = 1
 # The same if a refresh ends that token. It outlasts grantd's own wait for the refresh.
@@ -77,6 +75,8 @@ class TokenCache:
         self._reread_at = -math.inf
         # A report that grantd wants repeated later: its generation, that time, and the error.
         self._postponed: tuple[int, float, GrantdError] | None = None
+        # Is set if grantd has refused the last lookup for lack of capacity.
+        self._overload: Overload | None = None
         # What the last token was for. That includes the limits of the grantd API key.
         self._served: NarrowQuery | None = None
         # Most accounts have no narrow tokens, so the mapping is made for the first one.
@@ -136,7 +136,7 @@ class TokenCache:
     def clear(self) -> None:
         """Drop the token."""
         with lock:
-            self._entry = None
+            self._entry = self._overload = None
             self._invalidations += 1
 
     def clear_all(self) -> None:
@@ -181,20 +181,24 @@ class TokenCache:
         return decode(Token, answer["token"]) if "token" in answer else None
 
     def _look_up(self, wanted: float) -> Token:
+        overload = self._overload
+        if overload and overload.blocks(wanted) and not self._valid_entry():
+            raise overload.error()
         invalidations, before = self._invalidations, self._entry
         try:
             entry = self._fetch(wanted)
             if entry.token.details.expires_in and entry.expires <= _clock.now():
                 entry = self._fetch(wanted)  # The process was suspended while the answer was on its way.
         except GrantdError as error:
-            return self._survive(error)
+            return self._survive(error, wanted)
         with lock:
+            self._overload = None
             held = self._valid_entry()
             if invalidations != self._invalidations:
                 return (held or entry).token
             if (entry.token.replica or held is not before) and held and held.token.generation > entry.token.generation:
                 # The answer is late or its replica lags behind, so the provider may no longer accept its token.
-                self._entry = _paused(held, _PAUSE)
+                self._entry = _paused(held, PAUSE)
                 return held.token
             if not entry.token.replica and entry.token.generation <= self._reported:
                 self._reported = -1  # The account was deleted and made again, or restored.
@@ -213,13 +217,14 @@ class TokenCache:
             token = self._request({"details": True})
         return self._new_entry(token, sent, wanted)
 
-    def _survive(self, error: GrantdError) -> Token:
+    def _survive(self, error: GrantdError, wanted: float) -> Token:
         """Return the cached token if it is valid and the error is temporary. Otherwise raise."""
         with lock:
             held = self._valid_entry() if error.temporary else None
-            self._entry = held and _paused(held, min(error.retry_after or _PAUSE, _MAX_PAUSE))
+            self._entry = held and _paused(held, renewal_pause(error, held.expires))
+            self._overload = overload = Overload.of(error, wanted)
         if held is None:
-            raise error
+            raise overload.error() if overload else error
         _log.warning("Using the cached token of %s: %s", self._path, error)
         return held.token
 
@@ -273,7 +278,7 @@ class TokenCache:
             if not error.temporary:
                 self.clear()
             elif error.retry_after:
-                self._postponed = generation, _clock.now() + min(error.retry_after, _MAX_PAUSE), error
+                self._postponed = generation, _clock.now() + pause_after(error), error
             raise
         with lock:
             if generation <= self._reported:
@@ -301,7 +306,7 @@ class TokenCache:
             expires=sent + lifetime,
             stale=sent + self._max_age * early,
             renew=sent + min(lifetime, replaces_in) * early,
-            paused_until=_clock.now() + min(_PAUSE, self._max_age),
+            paused_until=_clock.now() + min(PAUSE, self._max_age),
             paused_for=wanted,
         )
 
