@@ -63,7 +63,7 @@ func TestRequestsGoToTheBestNodes(t *testing.T) {
 					}
 				}
 				if tc.best == Busy && program == "haproxy" {
-					awaitFailedProbes(t, client, url)
+					awaitFailedProbes(t, client, url, "/all-failed")
 				}
 				AwaitOnly(t, client, url, best...)
 			})
@@ -83,14 +83,16 @@ func shortProbes(program string) []string {
     acl answers srv_is_up(unready/n3)
     http-request return status 404 if { path /all-failed } answers
     http-request return status 200 if { path /all-failed }
+    http-request return status 404 if { path /none-ready } { nbsrv(nodes) gt 0 }
+    http-request return status 200 if { path /none-ready }
 `
 	return []string{"timeout check 2s", "timeout check 500ms", "frontend api", "frontend api" + report}
 }
 
-// awaitFailedProbes waits until HAProxy, changed by [shortProbes], has given up on all probes.
-func awaitFailedProbes(t *testing.T, client *http.Client, url string) {
+// awaitFailedProbes waits until HAProxy reports failed probes at one of the paths that [shortProbes] adds.
+func awaitFailedProbes(t *testing.T, client *http.Client, url, path string) {
 	for ticks, end := time.Tick(50*time.Millisecond), time.Now().Add(rig.StartTimeout); time.Now().Before(end); <-ticks {
-		if send(t, client, url, "GET /all-failed", "") == http.StatusOK {
+		if send(t, client, url, "GET "+path, "") == http.StatusOK {
 			return
 		}
 	}
