@@ -36,7 +36,7 @@ func CheckPhase(length time.Duration) error {
 func overload() Scenario {
 	return Scenario{
 		Name: "overload", Title: "expired tokens at 0.5, 1 and 3 times the capacity, beside 200 valid ones a second", OptIn: true,
-		accounts: freshAccounts, left: accessTTL, faults: answersAfter(answerTime), noHalfway: true,
+		accounts: freshAccounts, left: accessTTL, faults: answersAfter(answerTime), pause: time.Second, noHalfway: true,
 		run: func(ctx context.Context, t *trial) (*waits, error) {
 			if t.strategy.foreign {
 				return nil, fmt.Errorf("%w: it adds accounts during the run", errOmitted)
@@ -150,7 +150,7 @@ func (o *overloadRun) measureCapacity(ctx context.Context) (float64, error) {
 // refreshRate lets callers ask for one expired token after the other, and returns how many they got a second.
 func (o *overloadRun) refreshRate(ctx context.Context, length time.Duration) float64 {
 	supply := supplyFor(length)
-	var taken atomic.Int64
+	var taken, servedInTime atomic.Int64
 	begin := time.Now()
 	all := o.startCallers(capacityCallers, func(c caller, into *waits) {
 		for ctx.Err() == nil {
@@ -158,14 +158,24 @@ func (o *overloadRun) refreshRate(ctx context.Context, length time.Duration) flo
 			if number >= supply {
 				return
 			}
-			o.ask(ctx, c, request{account: o.next + number}, time.Now(), into)
+			one := call{request: request{account: o.next + number}}
+			o.sendCall(ctx, c, &one, time.Now())
+			into.note(one.request, one.waited, one.outcome == callServed)
 			if time.Since(begin) >= length {
 				return
+			}
+			if one.outcome == callServed {
+				servedInTime.Add(1)
+			} else {
+				sleepUntil(ctx, time.Now().Add(o.env.pause))
 			}
 		}
 	}).wait()
 	o.next += min(supply, int(taken.Load()))
-	return float64(all.times.TotalCount()) / time.Since(begin).Seconds()
+	// The first rate is too low if the supply ran out, and the second if a few last calls were slow.
+	inTime := float64(servedInTime.Load()) / length.Seconds()
+	overall := float64(all.times.TotalCount()) / time.Since(begin).Seconds()
+	return max(inTime, overall)
 }
 
 func (o *overloadRun) validCalls(length time.Duration) []call {

@@ -33,6 +33,7 @@ func (t Table) overloadRows() []overloadRow {
 		numberRow("backlog gone after, s", 1, func(r Result) float64 { return r.Overload.Backlog }),
 		numberRow("recovered after, s", 1, func(r Result) float64 { return r.Overload.Recovery }),
 		{"CPU/refresh, µs", cpuCell},
+		{"written/refresh, bytes", writtenCell},
 	}
 	for i, p := range t.Results[0].Overload.Phases {
 		rows = append(rows, overloadRow{label: fmt.Sprintf("%s, %.0f s", p.Name, p.Seconds)})

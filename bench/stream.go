@@ -87,6 +87,12 @@ func (s *stream) send(ctx context.Context, begin time.Time, calls []call) {
 }
 
 func (s *stream) ask(ctx context.Context, from caller, c *call, due time.Time) {
+	s.trial.sendCall(ctx, from, c, due)
+	s.idle <- from
+}
+
+// sendCall sends a call once, and sets its result.
+func (t *trial) sendCall(ctx context.Context, from caller, c *call, due time.Time) {
 	ask := from.ask
 	if single, ok := from.(singleCaller); ok {
 		ask = single.askOnce
@@ -94,8 +100,7 @@ func (s *stream) ask(ctx context.Context, from caller, c *call, due time.Time) {
 	token, err := ask(ctx, accountName(c.account), due.Add(patience))
 	c.waited = time.Since(due)
 	c.outcome = callFailed
-	if err == nil && s.trial.works(token, c.account, due) {
+	if err == nil && t.works(token, c.account, due) {
 		c.outcome = callServed
 	}
-	s.idle <- from
 }

@@ -88,3 +88,30 @@ func TestBenchRefusesImpossibleTokens(t *testing.T) {
 		}
 	}
 }
+
+func TestBenchRefusesImpossiblePhases(t *testing.T) {
+	for _, length := range []string{"0s", "1500ms", "3m"} {
+		if r := benchFailing("--phase", length); r.Code != 2 || !strings.Contains(r.Stderr, "phase") {
+			t.Errorf("%s: %+v", length, r)
+		}
+	}
+}
+
+func TestBenchRunsAStrategyWithAnotherBuild(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("old", nil, 0o755); err != nil {
+		t.Fatal(err)
+	}
+	c, err := (&benchFlags{strategies: "grantd-3, grantd-3@./old"}).config()
+	if err != nil || len(c.Strategies) != 2 {
+		t.Fatalf("%+v, %v", c.Strategies, err)
+	}
+	if own, old := c.Strategies[0], c.Strategies[1]; own.Program != "" || old.Program != "./old" || old.Name != "grantd-3@./old" {
+		t.Errorf("%+v", c.Strategies)
+	}
+	for _, name := range []string{"grantd@", "grantd@./missing", "unknown@./old", "@./old"} {
+		if _, err := (&benchFlags{strategies: name}).config(); err == nil || !strings.Contains(err.Error(), name) {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
