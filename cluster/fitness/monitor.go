@@ -27,7 +27,7 @@ type Config struct {
 	Node, Boot string
 	Clock      *Clock
 	Cluster    func() Cluster
-	// Ask has another node's monitor answer a request.
+	// Ask has another node's monitor answer a request. Any error but [ErrBusy] counts against the link.
 	Ask func(ctx context.Context, node string, q Request) (Response, error)
 	// Disk returns how the disk has worked since the previous call, and ProbeDisk causes a sync.
 	Disk      func() Disk

@@ -45,6 +45,7 @@ func TestOnlyANodeThatIsWorseOffThanAMajorityIsSetAside(t *testing.T) {
 		{"all clocks are behind", 3, faults{"n1 n2 n3": lateClock}, ""},
 		{"a clock differs a little", 3, faults{"n1": func(m *machine) { m.clock = 3 * time.Second }}, ""},
 		{"all nodes are too busy to answer", 3, faults{"n1 n2 n3": func(m *machine) { m.delay = 3 * time.Second }}, ""},
+		{"one node is too busy to answer", 3, faults{"n1": func(m *machine) { m.busy = true }}, ""},
 		{"a dead node", 3, faults{"n3": killed}, ""},
 		{"a fault beside a dead node", 3, faults{"n1": slowDisk, "n3": killed}, ""},
 		{"a drain beside a dead node", 3, faults{"n1": drained, "n3": killed}, ""},

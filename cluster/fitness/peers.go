@@ -2,6 +2,7 @@ package fitness
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 )
@@ -21,6 +22,9 @@ const (
 	// clocks are compared.
 	maxTransit = time.Second
 )
+
+// ErrBusy marks an exchange that has failed because of overload, although the link works.
+var ErrBusy = errors.New("the node is busy")
 
 // Request begins an exchange of reports.
 type Request struct {
@@ -46,7 +50,7 @@ type peer struct {
 
 	asking       bool
 	askedAt      time.Time
-	failingSince time.Time // zero: the last exchange has succeeded
+	failingSince time.Time // zero: the last exchange has shown that the link works
 
 	clock       comparison // its offset is the peer's time minus this node's
 	isTimeRight bool
@@ -129,6 +133,10 @@ func (m *Monitor) exchange(ctx context.Context, name string, p *peer, q Request)
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	p.asking = false
+	if errors.Is(err, ErrBusy) {
+		p.failingSince = time.Time{}
+		return
+	}
 	if err != nil {
 		if !p.isFailing() {
 			p.failingSince = sent.monotonic

@@ -23,6 +23,7 @@ type machine struct {
 	drained    bool
 	disabled   bool
 	cutFrom    []string
+	busy       bool
 	delay      time.Duration // of each message
 
 	probes int
@@ -132,6 +133,9 @@ func (r *rig) disk(name string) (d Disk) {
 }
 
 func (r *rig) ask(ctx context.Context, from, to string, q Request) (a Response, err error) {
+	if r.look(to).busy {
+		return a, ErrBusy
+	}
 	travel := func() error {
 		sender, receiver := r.look(from), r.look(to)
 		arrival := time.After(sender.delay + receiver.delay)

@@ -74,7 +74,12 @@ func (m *Member) fitnessReports() Question[fitness.Request, fitness.Response] {
 
 func (m *Member) askFitness(ctx context.Context, node string, q fitness.Request) (fitness.Response, error) {
 	m.peers.Retry(node) // The pause after a failed connection would make a link look broken for longer than it is.
-	return m.fitnessReports().At(ctx, node, 0, q)
+	var answer fitness.Response
+	err := m.traffic.markBusy(ctx, node, func() (err error) {
+		answer, err = m.fitnessReports().At(ctx, node, 0, q)
+		return err
+	})
+	return answer, err
 }
 
 func (m *Member) diskReport() fitness.Disk {

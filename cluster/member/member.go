@@ -72,6 +72,7 @@ type Member struct {
 	fitness    *fitness.Monitor
 	clock      *fitness.Clock
 	diskFailed atomic.Bool
+	traffic    rpcTraffic
 
 	began    time.Time
 	caughtUp atomic.Pointer[time.Time] // when the copy of the meta group was last current; nil: not yet
@@ -174,7 +175,7 @@ func (m *Member) open() (err error) {
 
 // startServer begins to answer other nodes and services.
 func (m *Member) startServer() {
-	m.peers = rpc.NewPeers(rpc.PeersConfig{Dial: m.port.DialRPC})
+	m.peers = rpc.NewPeers(rpc.PeersConfig{Dial: m.dialRPC})
 	m.server = rpc.NewServer(rpc.ServerConfig{
 		Node: m.name, Identify: identify, Belongs: m.callerBelongs, ForwardTo: m.fitness.ForwardTo, Peers: m.peers, Logger: m.log, Tracer: m.cfg.Tracer, Options: []grpc.ServerOption{grpclink.Server()},
 	})
