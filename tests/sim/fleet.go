@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/bench/strict"
+	"github.com/grantd/grantd/cluster/consensus"
 	"github.com/grantd/grantd/cluster/gossip"
 	"github.com/grantd/grantd/cluster/link"
 	"github.com/grantd/grantd/cluster/link/issue"
@@ -190,7 +191,17 @@ func (m *Machine) connect(p *process) (*member.ClusterConfig, error) {
 		Identity: id, Listener: s, Dial: s.Dial, RPC: s.addr, HTTP: net.JoinHostPort(host, "7946"), Version: "sim",
 		Gossip: gossip.Config{Transport: talk, Join: f.join(m)}, Expect: f.size, RebuildAfter: f.o.RebuildAfter, LeaseClock: m.leaseClock(p),
 		WallClock: func() time.Time { return time.Now().Add(time.Duration(p.clockAhead.Load())) }, Zone: f.zoneOf(m),
+		Timing: m.raftTiming(p),
 	}, nil
+}
+
+// raftTiming returns the time-outs of a process; zero: the default ones.
+func (m *Machine) raftTiming(p *process) consensus.Timing {
+	if m.o.HasOldTiming == nil || !m.o.HasOldTiming(m.node, p.number%machineStep) {
+		return consensus.Timing{}
+	}
+	const timeout = 400 * time.Millisecond
+	return consensus.Timing{Heartbeat: timeout, Election: timeout, Lease: timeout}
 }
 
 func (f *fleet) zoneOf(m *Machine) string {

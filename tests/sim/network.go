@@ -125,6 +125,19 @@ func (n *Network) Hold(host string, until time.Time) {
 	time.AfterFunc(time.Until(until), func() { n.change(func() {}) })
 }
 
+// ResetPeers closes the other ends of a host's connections, as a firewall can. The host is not told. The reset
+// arrives even while the path is cut.
+func (n *Network) ResetPeers(host string) {
+	n.mu.Lock()
+	s := n.stations[host]
+	n.mu.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for c := range s.conns {
+		c.out.close()
+	}
+}
+
 // station is the connection of one process to the network, and the process's listener. It
 // ends with the process.
 type station struct {

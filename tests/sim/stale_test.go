@@ -41,7 +41,7 @@ func (o *clusterRun) witness(busy context.Context) {
 	if o.watched == nil || !o.watching.CompareAndSwap(false, true) {
 		return
 	}
-	const before, after = 300 * time.Millisecond, 2 * time.Second
+	const before, after = 300 * time.Millisecond, 5 * time.Second
 	ctx, cancel := context.WithTimeout(busy, before+after)
 	o.wg.Go(func() {
 		defer o.watching.Store(false)
