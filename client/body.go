@@ -49,3 +49,11 @@ func closeBody(req *http.Request) {
 		_ = req.Body.Close()
 	}
 }
+
+// peekError returns the error in an answer of grantd. The answer's body can still be read afterwards.
+func peekError(res *http.Response) *Error {
+	answer, _ := io.ReadAll(io.LimitReader(res.Body, maxDrain)) // a part of an answer becomes CodeUnexpected
+	_ = res.Body.Close()
+	res.Body = io.NopCloser(bytes.NewReader(answer))
+	return FindError(errorOf(res, answer))
+}

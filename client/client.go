@@ -33,8 +33,8 @@ type Options struct {
 	UserAgent string
 	// OtherNodes are the addresses of further nodes, for a cluster without a load balancer. If a node
 	// fails, the client continues with the next one. It repeats a change only if the change cannot have been
-	// made, or does no harm twice. It does not repeat a request that was refused as overloaded. The time-out
-	// of HTTP applies to each node.
+	// made, or does no harm twice. It does not repeat a request whose refresh was refused with
+	// [wire.CauseOverloaded]. The time-out of HTTP applies to each node.
 	OtherNodes []string
 	// Now is the wall clock by which cached tokens expire, for tests; nil: time.Now.
 	Now func() time.Time

@@ -83,7 +83,7 @@ func (f *failover) RoundTrip(req *http.Request) (*http.Response, error) {
 			return res, nil
 		}
 		f.first.CompareAndSwap(i%count, (i+1)%count) // also after a timeout, so that the next call avoids this node
-		if err == nil && wire.Code(res.Header.Get(headerError)) == wire.CodeOverloaded {
+		if err == nil && isRefusedRefresh(res) {
 			return res, nil // Another node would forward the request to the same leader.
 		}
 		if i+1 == first+count || isOver(req.Context()) || !untouched && !harmlessTwice(req) {
@@ -125,4 +125,10 @@ func nodeFailure(req *http.Request, res *http.Response, err error) (failed, unto
 		return res.StatusCode >= 500 && isCall(req), false
 	}
 	return false, false
+}
+
+// isRefusedRefresh reports whether the account's leader has no capacity for a refresh. A node that has
+// reached a limit of its own answers with the same code, but without the cause.
+func isRefusedRefresh(res *http.Response) bool {
+	return wire.Code(res.Header.Get(headerError)) == wire.CodeOverloaded && peekError(res).Cause == wire.CauseOverloaded
 }

@@ -1,9 +1,7 @@
 package client
 
 import (
-	"bytes"
 	"context"
-	"io"
 	"net/http"
 	"net/url"
 	"slices"
@@ -129,10 +127,7 @@ func lacksNarrowTokens(req *http.Request, res *http.Response) bool {
 	if res.StatusCode != http.StatusNotFound || !isCall(req) || !strings.HasSuffix(req.URL.Path, narrowTokenPath) {
 		return false
 	}
-	answer, _ := io.ReadAll(io.LimitReader(res.Body, maxDrain)) // a part of an answer becomes CodeUnexpected
-	_ = res.Body.Close()
-	res.Body = io.NopCloser(bytes.NewReader(answer))
-	return isNoRoute(FindError(errorOf(res, answer)))
+	return isNoRoute(peekError(res))
 }
 
 func (r *RPC) narrowToken(ctx context.Context, q narrowRequest) (wire.Token, error) {

@@ -134,8 +134,8 @@ func serveBrokenNode(t *testing.T) string {
 			http.Error(w, "{}", http.StatusBadGateway)
 		case "no_route":
 			http.Error(w, `{"code": "not_found", "detail": "Nothing is at this path."}`, http.StatusNotFound)
-		case "overloaded":
-			w.Header().Set("Grantd-Error", trouble)
+		case "refused_refresh":
+			w.Header().Set("Grantd-Error", "overloaded")
 			w.Header().Set("Retry-After", "60")
 			http.Error(w, `{"code": "overloaded", "cause": "overloaded"}`, http.StatusServiceUnavailable)
 		case "default_token":

@@ -113,8 +113,9 @@ def broken_url(serve):
             return None
         if trouble == "no_route":
             return Answer({"code": "not_found", "detail": "Nothing is at this path."}, 404)
-        if trouble == "overloaded":
-            return Answer({"code": trouble, "cause": trouble}, 503, {"Grantd-Error": trouble, "Retry-After": 60})
+        if trouble == "refused_refresh":
+            code = "overloaded"
+            return Answer({"code": code, "cause": code}, 503, {"Grantd-Error": code, "Retry-After": 60})
         if trouble == "default_token":
             return token_answer()
         return Answer({}, 502) if trouble == "bad_gateway" else problem(503, trouble, **{"Grantd-Error": trouble})

@@ -146,7 +146,7 @@ export class Connection {
       } catch (error) {
         if (!isNodeFailure(error)) throw error
         this.#putLast(addr)
-        if (error.code === 'overloaded') throw error // Another node would forward the request to the same leader.
+        if (error.waitCause === 'overloaded') throw error // Another node would forward the refresh to the same leader.
         if (once || (!repeatable && !wasNotExecuted(error))) throw error
         failure = error
       }
@@ -205,7 +205,7 @@ function isNodeFailure(error: unknown): error is GrantdError {
 }
 
 function wasNotExecuted(error: GrantdError): boolean {
-  return error.code === 'not_ready' || ['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'UND_ERR_CONNECT_TIMEOUT'].includes(networkCodeOf(error))
+  return ['not_ready', 'overloaded'].includes(error.code) || ['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'UND_ERR_CONNECT_TIMEOUT'].includes(networkCodeOf(error))
 }
 
 /** Returns the code with which Node.js explains a failed `fetch`, or an empty string. */

@@ -36,6 +36,7 @@ _MAX_IDLE = 30
 _MAX_ANSWER = 16 << 20
 # With these codes, a node speaks only for itself, so another node may do better.
 _TROUBLE_OF_ONE_NODE = {"unreachable", "unexpected_answer", "not_ready", "no_quorum", "overloaded", "earlier_version"}
+_NOT_EXECUTED = {"not_ready", "overloaded"}
 
 
 class _Idle(NamedTuple):
@@ -132,14 +133,14 @@ class Attempt:
     repeatable: bool
     is_last: bool
 
-    def failed(self, code: str | None, *, sent: bool = True) -> bool:
+    def failed(self, code: str | None, wait_cause: str | None = None, *, sent: bool = True) -> bool:
         """Leave the node if an error's code is about it alone, and report whether to make the next attempt."""
         if code not in _TROUBLE_OF_ONE_NODE:
             return False
         self.nodes.leave(self.node)
-        if code == "overloaded":
-            return False  # Another node would forward the request to the same leader.
-        return not self.is_last and (self.repeatable or not sent or code == "not_ready")
+        if wait_cause == "overloaded":
+            return False  # Another node would forward the refresh to the same leader.
+        return not self.is_last and (self.repeatable or not sent or code in _NOT_EXECUTED)
 
     def give_up(self) -> None:
         """Leave the node, because the caller has stopped waiting for it."""
@@ -247,7 +248,7 @@ class Nodes:
                 node.release(connection)
                 return _parse(path, response, answer)
             except GrantdError as error:
-                if not attempt.failed(error.code, sent=sent):
+                if not attempt.failed(error.code, error.wait_cause, sent=sent):
                     raise
 
     def stream(

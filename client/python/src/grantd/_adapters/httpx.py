@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import contextlib
-from collections.abc import AsyncGenerator, AsyncIterator, Callable, Generator, Iterator, Sequence
+from collections.abc import AsyncGenerator, Callable, Generator, Sequence
 from typing import Any, TypeVar
 
 import httpx
@@ -13,12 +12,13 @@ from .._codec import decode_error
 from .._credential import BASE_URL_HEADER, Credential, base_urls, join, moved, rest_of
 from .._errors import ERROR_HEADER
 from .._proxy import Route
-from .._refusals import MAX_BODY, is_refusal, needs_body
+from .._refusals import is_refusal, needs_body
 from .._tokens import TokenCache
 from ..models import Token
 from .caller import arguments_of, wrap_proxy_transport
 from .httpx_body import Body
 from .httpx_failover import ROUTE, Failover
+from .httpx_peek import peek, peek_async
 
 T = TypeVar("T")
 
@@ -35,7 +35,7 @@ class TokenAuth(httpx.Auth):
         token = _in_time(request, self._tokens.get()).wait()
         response = yield self._authorized(request, token, _Guard)
         self._redact(token, response)
-        head = _peek(response) if _needs_body(token, response) else b""
+        head = peek(response) if _needs_body(token, response) else b""
         if self._is_refused(token, response, head):
             replacement = _in_time(request, self._tokens.replacement(token)).wait()
             url = self._repeat_at(response, token, replacement) if replacement else None
@@ -48,7 +48,7 @@ class TokenAuth(httpx.Auth):
         token = await _in_time(request, self._tokens.get())
         response = yield self._authorized(request, token, _AsyncGuard)
         self._redact(token, response)
-        head = await _peek_async(response) if _needs_body(token, response) else b""
+        head = await peek_async(response) if _needs_body(token, response) else b""
         if self._is_refused(token, response, head):
             replacement = await _in_time(request, self._tokens.replacement(token))
             url = self._repeat_at(response, token, replacement) if replacement else None
@@ -174,59 +174,3 @@ def _in_time(request: httpx.Request, pending: Pending[T]) -> Pending[T]:
 
 def _needs_body(token: Token, response: httpx.Response) -> bool:
     return needs_body(token.api_errors, response.status_code, response.headers)
-
-
-def _peek(response: httpx.Response) -> bytes:
-    """Return the beginning of a body, which the caller can still read or stream whole."""
-    if response.is_stream_consumed or not isinstance(response.stream, httpx.SyncByteStream):
-        return response.content
-    response.stream = stream = _Peeked(response.stream)
-    return _decompress(response, stream.peek())
-
-
-async def _peek_async(response: httpx.Response) -> bytes:
-    if response.is_stream_consumed or not isinstance(response.stream, httpx.AsyncByteStream):
-        return response.content
-    response.stream = stream = _AsyncPeeked(response.stream)
-    return _decompress(response, await stream.peek())
-
-
-def _decompress(response: httpx.Response, head: bytes) -> bytes:
-    with contextlib.suppress(httpx.DecodingError):
-        return httpx.Response(response.status_code, headers=response.headers, content=head).content
-    return b""
-
-
-class _Peeked(httpx.SyncByteStream):
-    def __init__(self, stream: httpx.SyncByteStream) -> None:
-        self._stream, self._rest, self._head = stream, iter(stream), b""
-
-    def peek(self) -> bytes:
-        while len(self._head) < MAX_BODY and (chunk := next(self._rest, None)) is not None:
-            self._head += chunk
-        return self._head
-
-    def __iter__(self) -> Iterator[bytes]:
-        yield self._head
-        yield from self._rest
-
-    def close(self) -> None:
-        self._stream.close()
-
-
-class _AsyncPeeked(httpx.AsyncByteStream):
-    def __init__(self, stream: httpx.AsyncByteStream) -> None:
-        self._stream, self._rest, self._head = stream, aiter(stream), b""
-
-    async def peek(self) -> bytes:
-        while len(self._head) < MAX_BODY and (chunk := await anext(self._rest, None)) is not None:
-            self._head += chunk
-        return self._head
-
-    async def __aiter__(self) -> AsyncIterator[bytes]:
-        yield self._head
-        async for chunk in self._rest:
-            yield chunk
-
-    async def aclose(self) -> None:
-        await self._stream.aclose()

@@ -9,10 +9,12 @@ from typing import Any
 
 import httpx
 
+from .._codec import decode_error
 from .._errors import ERROR_HEADER, also
 from .._nodes import Attempt
 from .._proxy import Route
 from .httpx_body import Body
+from .httpx_peek import peek, peek_async
 
 ROUTE = "grantd.route"
 """The extension of a request that holds its Route."""
@@ -33,7 +35,8 @@ class Failover(httpx.BaseTransport, httpx.AsyncBaseTransport):
         for attempt in _attempts(request):
             with _continuing(attempt, request, body):
                 response = send()
-                if not (attempt.failed(response.headers.get(ERROR_HEADER)) and body.rewind(request)):
+                cause = _overload_cause(response)
+                if not (attempt.failed(response.headers.get(ERROR_HEADER), cause) and body.rewind(request)):
                     return response
                 response.close()
         return send()
@@ -47,10 +50,26 @@ class Failover(httpx.BaseTransport, httpx.AsyncBaseTransport):
         for attempt in _attempts(request):
             with _continuing(attempt, request, body):
                 response = await send()
-                if not (attempt.failed(response.headers.get(ERROR_HEADER)) and body.rewind(request)):
+                cause = await _overload_cause_async(response)
+                if not (attempt.failed(response.headers.get(ERROR_HEADER), cause) and body.rewind(request)):
                     return response
                 await response.aclose()
         return await send()
+
+
+def _overload_cause(response: httpx.Response) -> str | None:
+    """Return the `cause` of grantd's error `overloaded`. A body that breaks off has none."""
+    if response.headers.get(ERROR_HEADER) == "overloaded":
+        with contextlib.suppress(httpx.TransportError):
+            return decode_error(response.status_code, response.headers, peek(response)).wait_cause
+    return None
+
+
+async def _overload_cause_async(response: httpx.Response) -> str | None:
+    if response.headers.get(ERROR_HEADER) == "overloaded":
+        with contextlib.suppress(httpx.TransportError):
+            return decode_error(response.status_code, response.headers, await peek_async(response)).wait_cause
+    return None
 
 
 def _attempts(request: httpx.Request) -> Iterator[Attempt]:

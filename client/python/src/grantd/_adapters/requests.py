@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, TypeVar
 from urllib.parse import urljoin
@@ -10,7 +11,7 @@ from requests import PreparedRequest, Response
 from requests.adapters import BaseAdapter
 from requests.auth import AuthBase
 from requests.exceptions import ConnectionError as ConnectionFailure
-from requests.exceptions import ReadTimeout, UnrewindableBodyError
+from requests.exceptions import ReadTimeout, RequestException, UnrewindableBodyError
 from requests.utils import rewind_body
 from urllib3.exceptions import ConnectTimeoutError, NewConnectionError
 
@@ -19,7 +20,7 @@ from .._codec import decode_error
 from .._credential import BASE_URL_HEADER, Credential, moved
 from .._errors import ERROR_HEADER, also
 from .._proxy import Route
-from .._refusals import is_refusal, needs_body
+from .._refusals import MAX_BODY, is_refusal, needs_body
 from .._tokens import TokenCache
 from ..models import Token
 from .caller import arguments_of, read_timeout, wrap_proxy_transport
@@ -164,10 +165,25 @@ class _Failover:
                 if not (attempt.failed("unreachable", sent=_may_be_sent(error)) and _rewind(request)):
                     raise also(error, attempt.node.unreachable(error)) from error
             else:
-                if not (attempt.failed(response.headers.get(ERROR_HEADER)) and _rewind(request)):
+                cause = _overload_cause(response)
+                if not (attempt.failed(response.headers.get(ERROR_HEADER), cause) and _rewind(request)):
                     return response
                 response.close()
         return self._adapter_for(request.url or "").send(request, **options)
+
+
+def _overload_cause(response: Response) -> str | None:
+    """Return the `cause` of grantd's error `overloaded`. A body that breaks off has none."""
+    if response.headers.get(ERROR_HEADER) != "overloaded":
+        return None
+    head = b""
+    with response, contextlib.suppress(RequestException):
+        for chunk in response.iter_content(MAX_BODY):
+            head += chunk
+            if len(head) >= MAX_BODY:
+                break
+    response._content = head  # _ProxyHook reads it again, and requests has no public way to put a body back.
+    return decode_error(response.status_code, response.headers, head).wait_cause
 
 
 def _may_be_sent(error: ConnectionFailure) -> bool:
