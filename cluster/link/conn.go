@@ -46,6 +46,14 @@ func (c *conn) Close() error {
 	return err
 }
 
+// resetOnClose makes Close drop unsent data and send a reset. If packets are lost only on their way here, an orderly
+// close would wait behind unacknowledged data, and the other end would not learn of it.
+func (c *conn) resetOnClose() {
+	if tcp, ok := c.raw.(interface{ SetLinger(seconds int) error }); ok {
+		_ = tcp.SetLinger(0) // it fails only if the connection is closed already
+	}
+}
+
 func (c *conn) touch() { c.last.Store(time.Now().UnixNano()) }
 
 // connSet holds open connections, so that they can be closed together. It is safe for

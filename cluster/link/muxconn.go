@@ -188,6 +188,7 @@ func (t *muxConn) expire() {
 	t.mu.Unlock()
 	endAll(late, fmt.Errorf("%s: no answer within %s: %w", t.c.peer, t.timeout, os.ErrDeadlineExceeded))
 	if silent {
+		t.c.resetOnClose()
 		t.end(fmt.Errorf("silent for %s: %w", t.timeout, os.ErrDeadlineExceeded))
 	}
 }
