@@ -146,7 +146,7 @@ func TestTheStreamLosesNothingWhenItsNodeDies(t *testing.T) {
 		time.Sleep(3 * time.Second)
 		for _, victim := range []string{"n3", "n1", "n2"} {
 			c.Kill(victim)
-			time.Sleep(3 * time.Second)
+			time.Sleep(5 * time.Second)
 			if err := c.Core("n4").Registry.Integrations.MarkBroken(t.Context(), nodetest.Integration, in.Version, victim); err != nil {
 				t.Error(err)
 			}

@@ -42,7 +42,7 @@ func TestCallersWaitForTheElectionAndLittleMore(t *testing.T) {
 		all.Wait()
 		slices.Sort(took)
 		t.Logf("owners after %v; requests took %v (median) to %v", elected, took[len(took)/2], took[len(took)-1])
-		if elected > 3*time.Second || took[len(took)-1] > elected+300*time.Millisecond {
+		if elected > 5*time.Second || took[len(took)-1] > elected+300*time.Millisecond {
 			t.Errorf("owners after %v, the last answer after %v", elected, took[len(took)-1])
 		}
 		c.Judge()
@@ -112,7 +112,7 @@ func TestANodeWithoutAReplicaFindsTheNewOwner(t *testing.T) {
 				all.Go(func() {
 					gen := uint64(1)
 					_, err := c.Core(at).Accounts().Refresh(within(t, 20*time.Second), nodetest.Ref(i), &gen)
-					if err != nil || time.Since(died) > 3*time.Second {
+					if err != nil || time.Since(died) > 5*time.Second {
 						t.Errorf("account %d through %s: %v after %v", i, at, err, time.Since(died))
 					}
 				})

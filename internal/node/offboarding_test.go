@@ -54,7 +54,7 @@ func killWhen(t *testing.T, c *nodetest.Cluster, job func(at string) (jobs.Job, 
 	c.Await(time.Minute, "the moment to kill a node", func() bool { j, err := job(at); return err == nil && moment(j) })
 	leader := awaitMetaLeader(c)
 	c.Kill(leader)
-	time.Sleep(3 * time.Second)
+	time.Sleep(5 * time.Second)
 	c.Start(leader)
 	c.Settle()
 }

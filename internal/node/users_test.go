@@ -148,7 +148,7 @@ func TestHeldGrantsSurviveARotationAndTheirLeader(t *testing.T) {
 
 		leader, _ := c.MetaLeader("n1")
 		c.Kill(leader)
-		time.Sleep(3 * time.Second)
+		time.Sleep(5 * time.Second)
 		c.Start(leader)
 		c.Settle()
 		for _, at := range c.Names() {
