@@ -259,7 +259,7 @@ func TestUndatedNoticeEndsOnlyWhatTheProviderRefuses(t *testing.T) {
 		r.send("pipedrive", forwarded, "gone/crm:already_inactive")
 
 		before := r.requestsOf("kept") + r.requestsOf("C-2")
-		for range 60 {
+		for began := time.Now(); time.Since(began) < time.Minute; {
 			if _, err := r.api.VerifyProviderWebhook(within(t, time.Minute), "shopify", shopify("kept")); err != nil {
 				t.Fatal(err)
 			}
