@@ -54,9 +54,14 @@ func (s *search) choose(node string, term uint64) target {
 }
 
 // candidates returns the nodes that may know the owner. The first is the one that
-// should own the shard, unless it is dead.
+// should own the shard. Dead nodes are left out unless all are dead: a living replica names
+// the leader even if gossip is wrong about it.
 func (s *search) candidates(owner string) []string {
-	return s.r.livingFirst(append([]string{owner}, without(without(s.r.cfg.Replicas(s.shard), owner), s.r.cfg.Self)...))
+	all := append([]string{owner}, without(without(s.r.cfg.Replicas(s.shard), owner), s.r.cfg.Self)...)
+	if living := slices.DeleteFunc(slices.Clone(all), s.r.cfg.IsDead); len(living) > 0 {
+		return living
+	}
+	return all
 }
 
 // livingFirst moves dead nodes to the end of a list. A machine that is off refuses no connection, so asking it takes long.
@@ -130,11 +135,14 @@ var errMoved = errors.New("another node owns the shard now")
 // noticed.
 func (s *search) whileOwner(ctx context.Context, at target) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(ctx)
+	isLivingGuess := at.term == 0 && !s.r.cfg.IsDead(at.node)
 	var look func()
 	look = func() {
 		switch node, term := s.r.cfg.Leader(s.shard); {
 		case ctx.Err() != nil:
 		case node != "" && node != at.node && term > at.term:
+			cancel(errMoved)
+		case isLivingGuess && s.r.cfg.IsDead(at.node): // without a replica, this node sees no election
 			cancel(errMoved)
 		default:
 			time.AfterFunc(s.r.lookPause(movedLook), look)
