@@ -21,8 +21,8 @@ func (p *Put) keepsFields() bool { return p.KeepAbove != 0 || p.Keep != 0 }
 // over returns the value that the put makes of an old one. It stops at the first field that it cannot read.
 func (p *Put) over(old []byte) []byte {
 	value := p.Value
-	if p.Keep != 0 {
-		value = append(make([]byte, 0, len(value)+len(old)), value...)
+	if p.Keep != 0 { // A record rarely grows by much, because new tokens replace old ones.
+		value = append(make([]byte, 0, max(len(value), len(old))+recordRoom), value...)
 	}
 	for number, field, rest := nextField(old); field != nil; number, field, rest = nextField(rest) {
 		if p.KeepAbove != 0 && uint32(number) > p.KeepAbove || p.Keep&fieldSetOf(number) != 0 {

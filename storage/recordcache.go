@@ -6,6 +6,7 @@ import (
 	"unsafe"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/ownstack"
 )
 
 // Bounds of the record cache of a store.
@@ -23,6 +24,8 @@ const (
 type recordCache struct {
 	slots atomic.Pointer[[recordSlots]recordSlot]
 	bytes atomic.Int64
+	// evicted counts the slots that were emptied to make room. They take turns.
+	evicted atomic.Uint64
 }
 
 type recordSlot struct {
@@ -56,19 +59,28 @@ func (g *Group) SharedAccount(ref model.Ref) (*model.Account, error) {
 		return &r.account, nil
 	}
 	r := &cachedRecord{group: g.id, version: version}
-	err := g.viewAccount(ref, func(v []byte, _ uint64) (err error) {
+	decode := func(v []byte, _ uint64) (err error) {
 		r.stored = len(v)
 		// The names that callers pass are often parts of a request, which the cache must not keep alive.
 		r.account, err = decodeAccount(model.Ref{Tenant: strings.Clone(ref.Tenant), ID: strings.Clone(ref.ID)}, v)
 		return err
-	})
-	if err != nil {
+	}
+	if err := ownstack.Run(func() error { return g.viewAccount(ref, decode) }); err != nil {
 		return nil, err
 	}
-	if cache.bytes.Load()-slot.record.Load().size()+r.size() <= maxCachedBytes {
-		cache.replace(slot, r)
-	}
+	cache.replace(slot, r)
+	cache.evict()
 	return &r.account, nil
+}
+
+// evict removes records until the cache is within its bound.
+func (c *recordCache) evict() {
+	for range recordSlots {
+		if c.bytes.Load() <= maxCachedBytes {
+			return
+		}
+		c.replace(c.slot(c.evicted.Add(1)), nil)
+	}
 }
 
 // slot returns the slot of the account with an [AccountHash].

@@ -117,6 +117,11 @@ func TestRecordCacheKeepsItsBound(t *testing.T) {
 	if n := db.records.bytes.Load(); n > maxCachedBytes || n < maxCachedBytes/2 {
 		t.Errorf("the cache holds %d bytes, with a bound of %d", n, maxCachedBytes)
 	}
+	last := ref(maxCachedBytes/tokenBytes + 19)
+	g.SharedAccount(last) // Its first read may have found its own slot next in turn.
+	if r := db.records.slot(AccountHash(last)).record.Load(); r == nil || r.account.Ref != last {
+		t.Error("a full cache takes no further record")
+	}
 	must(t, g.Destroy())
 	if n := db.records.bytes.Load(); n != 0 {
 		t.Errorf("the cache still holds %d bytes of a destroyed group", n)

@@ -60,6 +60,7 @@ var importRules = []importRule{
 	{folder: "internal/model/modeltest", ours: []string{"internal/model"}},
 	{folder: "internal/verdict", ours: []string{"internal/model"}},
 	{folder: "internal/refreshqueue", ours: []string{"internal/model"}},
+	{folder: "internal/ownstack", ours: []string{}},
 	{folder: "internal/baseurl"},
 	{folder: "internal/waitwords", ours: []string{"wire"}},
 	{folder: "internal/profilewords", ours: []string{"wire"}},
