@@ -1,6 +1,7 @@
 package actors
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"github.com/grantd/grantd/actors/protocol"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/ownstack"
 	"github.com/grantd/grantd/internal/refreshqueue"
 )
 
@@ -59,7 +61,7 @@ func (s *System) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 	}
 	if r.err != nil {
 		s.countRefused(ref, r.err)
-		r.err = sh.withTokenValidUntil(r.err, ref, minTTL)
+		r.err = withTokenValidUntil(r.err, cmp.Or(s.snapshots.look(ref), rec), minTTL)
 	} else if s.isClosing(ref.Tenant) { // the deletion began meanwhile
 		return model.Token{}, model.ErrClosing
 	}
@@ -130,7 +132,11 @@ func (sh *shard) read(ref model.Ref, now time.Time) (_ *model.Account, hasActor 
 		sh.sys.counters.SnapshotReads.Add(1)
 		return published, true
 	}
-	rec, _, err := sh.store.Load(ref)
+	var rec model.Account
+	err := ownstack.Run(func() (err error) {
+		rec, _, err = sh.store.Load(ref)
+		return err
+	})
 	if err != nil {
 		return nil, false
 	}
@@ -147,13 +153,12 @@ func (sh *shard) startActor(ref model.Ref) {
 
 // withTokenValidUntil adds to the error until when the present token is valid. Callers that need less
 // time can retry with a smaller min_ttl.
-func (sh *shard) withTokenValidUntil(err error, ref model.Ref, minTTL time.Duration) error {
+func withTokenValidUntil(err error, rec *model.Account, minTTL time.Duration) error {
 	u, ok := errors.AsType[*model.Unavailable](err)
 	if !ok {
 		return err
 	}
 	now := time.Now()
-	rec, _ := sh.read(ref, now)
 	if !hasValidToken(rec, 0, now) || rec.CanServe(minTTL, now) {
 		return err
 	}

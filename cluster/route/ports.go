@@ -22,8 +22,8 @@ type Local interface {
 type Leased interface {
 	Token(ctx context.Context, shard int, ref model.Ref, minTTL time.Duration) (t model.Token, ok bool)
 	// SeemsExpired reports whether the replica has an active account whose token does not live for minTTL more. It
-	// needs no lease. Unless current is true, the leader may have a newer token.
-	SeemsExpired(shard int, ref model.Ref, minTTL time.Duration) (expired, current bool)
+	// needs no lease, so the leader may have a newer token.
+	SeemsExpired(shard int, ref model.Ref, minTTL time.Duration) bool
 	Account(shard int, ref model.Ref) (a model.AccountView, ok bool)
 	ShardAccounts(ctx context.Context, shard int, q model.Query) (p model.Page, ok bool)
 }

@@ -54,6 +54,10 @@ type Config struct {
 	// JustReturned reports whether this node has just started or resumed. If it knows no owner then, there
 	// probably is one, and its own replica may be far behind. nil: never.
 	JustReturned func() bool
+	// ProcessorDelay measures how long a goroutine waits for a processor now. nil: it yields the processor once.
+	ProcessorDelay func() time.Duration
+	// Overloaded counts the callers that are refused because this node is congested. It may be nil.
+	Overloaded *atomic.Int64
 
 	// Reach is how long the owner may take before a replica is asked instead. Default 1
 	// s.
@@ -69,6 +73,8 @@ type Router struct {
 	counters Counters
 	learned  []atomic.Pointer[target] // by shard: the leader that other nodes named
 	asking   atomic.Int64             // requests that wait for a leader, or for its answer
+	// delayedAt is when a request last waited long for a processor; nil: never.
+	delayedAt atomic.Pointer[time.Time]
 }
 
 // Counters count since the start of the process. They may be read at any time.
@@ -97,6 +103,12 @@ func New(c Config) *Router {
 	}
 	if c.JustReturned == nil {
 		c.JustReturned = func() bool { return false }
+	}
+	if c.ProcessorDelay == nil {
+		c.ProcessorDelay = timeYield
+	}
+	if c.Overloaded == nil {
+		c.Overloaded = new(atomic.Int64)
 	}
 	if c.IsClosing == nil {
 		c.IsClosing = func(string) bool { return false }

@@ -24,10 +24,13 @@ var errOlderOwner = &model.Unavailable{
 // Token waits for the owner. A node that has just returned looks for the owner for all of
 // Config.Reach before it asks a replica.
 func (r *Router) Token(ctx context.Context, ref model.Ref, minTTL time.Duration) (model.Token, error) {
+	shard := r.cfg.ShardOf(ref)
+	if err := r.admit(ctx, shard, ref, minTTL); err != nil {
+		return model.Token{}, err
+	}
 	if r.cfg.IsClosing(ref.Tenant) {
 		return model.Token{}, model.ErrClosing
 	}
-	shard := r.cfg.ShardOf(ref)
 	if r.leads(shard) {
 		t, err := r.cfg.Local.Token(ctx, ref, minTTL)
 		if err == nil || judge(err, true) == final {
@@ -90,7 +93,10 @@ func (r *Router) forwardToken(ctx context.Context, shard int, ref model.Ref, min
 
 // tokenRequest returns the request for the owner.
 func (r *Router) tokenRequest(shard int, ref model.Ref, minTTL time.Duration) *request[model.Token] {
-	needsRefresh, _ := r.seemsExpired(shard, ref, minTTL)
+	needsRefresh := r.seemsExpired(shard, ref, minTTL)
+	if needsRefresh {
+		r.sampleCongestion()
+	}
 	do := func(ctx context.Context, node string) (t model.Token, err error) {
 		if needsRefresh && node != r.cfg.Self {
 			t, err = r.tokenAfterRefresh(ctx, node, ref, minTTL)
@@ -105,31 +111,29 @@ func (r *Router) tokenRequest(shard int, ref model.Ref, minTTL time.Duration) *r
 	return &request[model.Token]{shard: shard, idempotent: true, impatient: !r.cfg.JustReturned(), do: do}
 }
 
-// seemsExpired is [Leased.SeemsExpired] for any shard.
-func (r *Router) seemsExpired(shard int, ref model.Ref, minTTL time.Duration) (expired, current bool) {
-	if !r.mayHoldLease(shard) {
-		return false, false
-	}
-	return r.cfg.Leased.SeemsExpired(shard, ref, minTTL)
+func (r *Router) seemsExpired(shard int, ref model.Ref, minTTL time.Duration) bool {
+	return r.cfg.Leased != nil && r.cfg.Leased.SeemsExpired(shard, ref, minTTL)
 }
 
 // tokenAfterRefresh queues for a refresh at another node. The caller is not refused for overload if the account has
 // a valid token by then, because the schedule has refreshed it or because this node's replica was behind.
 func (r *Router) tokenAfterRefresh(ctx context.Context, node string, ref model.Ref, minTTL time.Duration) (model.Token, error) {
 	t, err := r.cfg.Peers.TokenAfterRefresh(ctx, node, ref, minTTL)
-	if !refreshqueue.IsRefusal(err) {
-		return t, err
+	if refreshqueue.IsRefusal(err) && !r.seemsExpired(r.cfg.ShardOf(ref), ref, minTTL) {
+		return r.at(node).Token(ctx, ref, minTTL)
 	}
-	if expired, _ := r.cfg.Leased.SeemsExpired(r.cfg.ShardOf(ref), ref, minTTL); expired {
-		return t, err
-	}
-	return r.at(node).Token(ctx, ref, minTTL)
+	return t, err
 }
+
+// manyWaiting is the number of waiting requests above which other replicas are not asked for a token that has expired
+// in this node's. They rarely have a newer one, and under overload the questions cost more than the refreshes. If
+// another replica can be reached, the shard has a majority, so a leader will answer.
+const manyWaiting = 100
 
 // replicaToken returns a replica's token, which is marked.
 func (r *Router) replicaToken(ctx context.Context, shard int, ref model.Ref, minTTL time.Duration) (model.Token, bool) {
-	if expired, current := r.seemsExpired(shard, ref, minTTL); expired && current {
-		return model.Token{}, false // No replica has a newer token than this one.
+	if r.asking.Load() > manyWaiting && r.seemsExpired(shard, ref, minTTL) {
+		return model.Token{}, false
 	}
 	t, found := fromReplica(ctx, r, shard, func(ctx context.Context, o rpc.Owned) (model.Token, error) {
 		return o.ReplicaToken(ctx, ref, minTTL)

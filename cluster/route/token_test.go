@@ -19,9 +19,7 @@ func (withoutLease) Token(context.Context, int, model.Ref, time.Duration) (model
 	return model.Token{}, false
 }
 
-func (withoutLease) SeemsExpired(_ int, ref model.Ref, _ time.Duration) (expired, current bool) {
-	return ref == crm, false
-}
+func (withoutLease) SeemsExpired(_ int, ref model.Ref, _ time.Duration) bool { return ref == crm }
 
 // followerOf returns a router of n1 whose replica is withoutLease.
 func followerOf(r *rig, leader func(int) (string, uint64)) *route.Router {

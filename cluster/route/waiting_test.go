@@ -13,7 +13,7 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
-// leasedReplica has a read lease and an expired token, and counts its reads.
+// leasedReplica has an expired token, and counts its reads.
 type leasedReplica struct {
 	route.Leased
 	reads     atomic.Int64
@@ -25,9 +25,9 @@ func (l *leasedReplica) Token(context.Context, int, model.Ref, time.Duration) (m
 	return model.Token{}, false
 }
 
-func (l *leasedReplica) SeemsExpired(int, model.Ref, time.Duration) (expired, current bool) {
+func (l *leasedReplica) SeemsExpired(int, model.Ref, time.Duration) bool {
 	l.reads.Add(1)
-	return !l.refreshed.Load(), true
+	return !l.refreshed.Load()
 }
 
 // herd is callers of one expired token at n1, which reaches the leader n2 over a real stream.
@@ -37,6 +37,9 @@ type herd struct {
 	replica leasedReplica
 	router  *route.Router
 	callers sync.WaitGroup
+
+	saturatedUntil time.Time
+	refusals       atomic.Int64
 }
 
 func newHerd(t *testing.T) *herd {
@@ -44,9 +47,10 @@ func newHerd(t *testing.T) *herd {
 	h := &herd{t: t, leader: c.nodes["n2"]}
 	h.router = route.New(route.Config{
 		Self: "n1", Shards: 1, ShardOf: func(model.Ref) int { return 0 }, Local: c.nodes["n1"].node, Peers: c.nodes["n1"].peers,
-		Leader: ledByN2, Leased: &h.replica,
-		Replicas:     func(int) []string { return []string{"n1", "n2"} },
-		LocalReplica: func(int) bool { return true },
+		Leader: ledByN2, Leased: &h.replica, Overloaded: &h.refusals,
+		ProcessorDelay: func() time.Duration { return time.Until(h.saturatedUntil) },
+		Replicas:       func(int) []string { return []string{"n1", "n2"} },
+		LocalReplica:   func(int) bool { return true },
 	})
 	return h
 }

@@ -27,15 +27,9 @@ func (l leasedReads) Token(ctx context.Context, shard int, ref model.Ref, minTTL
 }
 
 // SeemsExpired implements route.Leased.
-func (l leasedReads) SeemsExpired(shard int, ref model.Ref, minTTL time.Duration) (expired, current bool) {
-	rec, current := l.record(shard, ref)
-	if !current {
-		var err error
-		if rec, err = l.core.host.Store(uint16(shard)).LoadShared(ref); err != nil {
-			return false, false
-		}
-	}
-	return rec.State == model.StateActive && !rec.CanServe(minTTL, l.core.Member.Now()), current
+func (l leasedReads) SeemsExpired(shard int, ref model.Ref, minTTL time.Duration) bool {
+	rec, err := l.core.host.Store(uint16(shard)).LoadShared(ref)
+	return err == nil && rec.State == model.StateActive && !rec.CanServe(minTTL, l.core.Member.Now())
 }
 
 // Account implements route.Leased.

@@ -22,6 +22,7 @@ func (core *Core) newRouter(replicaAfter time.Duration) *route.Router {
 		LocalReplica: func(shard int) bool { return m.Holds(uint16(shard)) },
 		Isolated:     m.Isolated, JustReturned: m.JustReturned, Reach: replicaAfter, IsClosing: core.Registry.Jobs.IsClosing,
 		CheckImport: core.checkImport, CheckAccount: m.Gate().Account, IsOlder: m.IsOlder, IsDead: m.IsDead, ExchangerAt: core.exchangerAt,
+		Overloaded: &core.Actors.Counters().Overloaded,
 	})
 }
 

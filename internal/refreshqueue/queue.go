@@ -24,6 +24,9 @@ type Queue struct {
 	waiting list.List      // of *group, oldest first
 	groups  map[any]*group // waiting and active ones, by their key
 	speed   speed
+	// reducedLimit replaces limit until reducedUntil; see [Queue.reduceLimit].
+	reducedLimit int
+	reducedUntil time.Time
 }
 
 // group is the callers that share a turn.
@@ -141,7 +144,11 @@ func (q *Queue) leave(g *group, contextErr error) error {
 }
 
 func (q *Queue) beginTurns() {
-	for q.active < q.limit && q.waiting.Len() > 0 {
+	limit := q.limit
+	if time.Now().Before(q.reducedUntil) {
+		limit = q.reducedLimit
+	}
+	for q.active < limit && q.waiting.Len() > 0 {
 		g := q.waiting.Front().Value.(*group)
 		q.unlink(g)
 		q.active++
@@ -153,7 +160,12 @@ func (q *Queue) beginTurns() {
 func (q *Queue) endTurn(g *group, err error) {
 	q.active--
 	q.finish(g, err)
-	q.review(err)
+	if IsRefusal(err) {
+		q.reduceLimit()
+	} else {
+		q.speed.served++
+	}
+	q.review()
 	q.beginTurns()
 }
 

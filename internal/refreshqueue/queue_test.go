@@ -196,3 +196,37 @@ func TestCallersWhoHangUpNeitherLeakNorAddTurns(t *testing.T) {
 		})
 	}
 }
+
+func TestExcessCallersAreRefusedBeforeTheyReachTheLeader(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const seconds, rate, window = 60, 5 * capacity, 1500
+		var follower, leader refreshqueue.Queue
+		var served, refusedAtEntry, refusedByLeader atomic.Int64
+		var callers sync.WaitGroup
+		for account := range seconds * rate {
+			callers.Go(func() {
+				ctx, cancel := context.WithTimeout(t.Context(), model.RefreshWaitTimeout)
+				defer cancel()
+				forwarded, _ := follower.Wait(ctx, account, window)
+				if forwarded == nil {
+					refusedAtEntry.Add(1)
+					return
+				}
+				turn, err := leader.Wait(ctx, account, limit)
+				defer forwarded.End(err)
+				if turn == nil {
+					refusedByLeader.Add(1)
+					return
+				}
+				time.Sleep(turnTime)
+				turn.End(nil)
+				served.Add(1)
+			})
+			time.Sleep(time.Second / rate)
+		}
+		callers.Wait()
+		if served.Load() < seconds*capacity || refusedByLeader.Load() > refusedAtEntry.Load()/2 {
+			t.Errorf("%d served, %d refused where they entered and %d by the leader", served.Load(), refusedAtEntry.Load(), refusedByLeader.Load())
+		}
+	})
+}

@@ -25,7 +25,12 @@ const (
 	// take the processors with their retries, and the slower queue would refuse ever more of them.
 	minWait = 500 * time.Millisecond
 	// reserveDivisor gives the part of a caller's time that is kept for its refresh and for errors of the estimate.
-	reserveDivisor = 8
+	reserveDivisor = 10
+	// maxWait bounds the expected wait. It is less than a new caller could afford, so that one who has waited briefly
+	// at another node has the same chance.
+	maxWait = 8500 * time.Millisecond
+	// minReducedLimit is how many turns go on while the leader refuses, so that some of each node's callers are served.
+	minReducedLimit = 32
 )
 
 // usefulUntil returns by when a caller who arrives now needs its turn.
@@ -34,7 +39,7 @@ func usefulUntil(ctx context.Context, now time.Time) time.Time {
 	if deadline, ok := ctx.Deadline(); ok {
 		left = min(left, deadline.Sub(now))
 	}
-	return now.Add(left - left/reserveDivisor)
+	return now.Add(min(maxWait, left-left/reserveDivisor))
 }
 
 // speed is a moving average of how fast turns have ended since the queue was last empty.
@@ -60,13 +65,17 @@ func (s *speed) sample(now time.Time) (perTurn time.Duration, ok bool) {
 	return time.Duration(float64(speedWindow) / max(s.served, 1)), true
 }
 
-// review counts a turn that has ended with err, and refuses the groups whose turn will come too late.
-func (q *Queue) review(err error) {
+// reduceLimit follows a turn that the leader's queue has refused. Its place is not given to the next caller, who
+// would only be forwarded and refused too. So the excess callers queue here, and are refused where they have entered.
+func (q *Queue) reduceLimit() {
+	q.reducedLimit = max(q.active, min(q.limit, minReducedLimit))
+	q.reducedUntil = time.Now().Add(speedWindow)
+}
+
+// review refuses the groups whose turn will come too late.
+func (q *Queue) review() {
 	if q.waiting.Len() == 0 {
 		return
-	}
-	if !IsRefusal(err) { // A turn that only led to the refusal of the leader's queue has served nobody.
-		q.speed.served++
 	}
 	now := time.Now()
 	perTurn, ok := q.speed.sample(now)
