@@ -74,6 +74,9 @@ func (a *account) isBusy() bool {
 	return openClaim || a.writeInDoubt || len(a.handBacks) > 0
 }
 
+// isQueued reports whether a refresh waits for its permit.
+func (a *account) isQueued() bool { return a.job != nil && a.job.isBeforeClaim() }
+
 func (a *account) policy() *Policy { return &a.sys.policy }
 
 func (a *account) integration() *integration.Integration { return a.sys.integration(a.rec.Integration) }
@@ -107,6 +110,7 @@ func (a *account) Receive(ctx actor.Context) {
 		a.narrow.Publish(&a.view.narrow)
 		a.view.used.Store(time.Now().Unix())
 		a.view.busy.Store(a.isBusy())
+		a.view.queued.Store(a.isQueued())
 		a.view.pending.Add(-1)
 	}()
 	a.handle(m)

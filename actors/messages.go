@@ -77,7 +77,9 @@ func (r result) record() (model.AccountView, error) {
 func change(ref model.Ref, fn func(*account) error) request {
 	return request{ref: ref, apply: func(a *account, r reply) {
 		var rev uint64
+		before := a.rec
 		err := a.retryConflicts(func() error { rev = a.rev; return fn(a) })
+		a.announceReplacement(before)
 		r <- result{account: a.rec, unwritten: a.rev == rev && (err == nil || !a.exists), err: err}
 		switch {
 		case err != nil || a.rev == rev:
@@ -87,6 +89,16 @@ func change(ref model.Ref, fn func(*account) error) request {
 			a.answerWaiters(nil)
 		}
 	}}
+}
+
+// announceReplacement tells the followers at once that a change has replaced or destroyed a token. They learn of a
+// commit only with the next entry, or after up to a second. If this node fell silent before that, their replicas would
+// return the old token until there is a new leader.
+func (a *account) announceReplacement(before *model.Account) {
+	isReplaced := a.rec.State != before.State || a.rec.Credential.Generation != before.Credential.Generation
+	if a.sys.peers != nil && before.State == model.StateActive && isReplaced {
+		a.shard.prove() // This commits an empty entry, which concurrent changes share.
+	}
 }
 
 // update makes a [change] of an account that must exist, and returns the account.
@@ -144,14 +156,14 @@ func (s *System) ask(ctx context.Context, req request) result {
 // await has the account's actor get a token, and waits for it.
 func (s *System) await(ctx context.Context, req request) result {
 	if ctx.Err() != nil {
-		return result{err: model.ErrWaitTimedOut}
+		return result{err: s.timedOut(req.ref)}
 	}
 	return s.send(req, func(reply <-chan result) result {
 		select {
 		case r := <-reply:
 			return r
 		case <-ctx.Done():
-			return result{err: model.ErrWaitTimedOut}
+			return result{err: s.timedOut(req.ref)}
 		case <-s.ctx.Done():
 			return result{err: admission.ErrStopping}
 		}

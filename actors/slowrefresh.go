@@ -30,7 +30,7 @@ func (a *account) watchWaiters() {
 func (a *account) timeOutWaiters() {
 	a.waiterTimer = nil
 	now, why := time.Now(), errSlowRefresh
-	if j := a.job; j != nil && j.isBeforeClaim() {
+	if a.isQueued() {
 		why = errQueued
 	}
 	a.waiters = slices.DeleteFunc(a.waiters, func(w waiter) bool {
@@ -40,6 +40,14 @@ func (a *account) timeOutWaiters() {
 		}
 		return over
 	})
+}
+
+// timedOut returns the error for a caller whose own time has ended.
+func (s *System) timedOut(ref model.Ref) error {
+	if s.snapshots.isQueued(ref) {
+		return errQueued
+	}
+	return model.ErrWaitTimedOut
 }
 
 // overdue ends the wait for a provider that does not answer: callers are told to ask

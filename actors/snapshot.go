@@ -24,6 +24,8 @@ type view struct {
 	// are not handled yet.
 	busy    atomic.Bool
 	pending atomic.Int64
+	// queued is set while a refresh waits for its permit.
+	queued atomic.Bool
 }
 
 // snapshots are the views of all accounts that have actors. Reads use them without going
@@ -75,6 +77,12 @@ func (s *snapshots) narrow(ref model.Ref) *narrow.View {
 func (s *snapshots) busy(ref model.Ref) bool {
 	v, ok := s.m.Load(ref)
 	return ok && (v.(*view).busy.Load() || v.(*view).pending.Load() > 0)
+}
+
+// isQueued reports whether a refresh of the account waits for its permit.
+func (s *snapshots) isQueued(ref model.Ref) bool {
+	v, ok := s.m.Load(ref)
+	return ok && v.(*view).queued.Load()
 }
 
 func (s *snapshots) add(ref model.Ref, v *view) { s.m.Store(ref, v) }

@@ -14,6 +14,9 @@ import (
 // maxQueuedRefreshes bounds the accounts whose callers queue for one other node.
 const maxQueuedRefreshes = 1 << 16
 
+// answerGrace lets callers who arrived together with the first one learn why its request has timed out.
+const answerGrace = 200 * time.Millisecond
+
 var errNoTurn = model.CauseOverloaded.Refusal(model.ScopeNode, time.Second, "too many requests wait for refreshes at the account's node")
 
 // expiredToken is a request for a token that needs a refresh. Callers with equal requests wait together.
@@ -36,10 +39,13 @@ func (p *Peers) TokenAfterRefresh(ctx context.Context, node string, ref model.Re
 	if c.refreshing.Len() >= maxQueuedRefreshes {
 		return model.Token{}, errNoTurn
 	}
-	limited, cancel := context.WithTimeout(ctx, model.RefreshWaitTimeout)
-	defer cancel()
+	deadline := time.Now().Add(model.RefreshWaitTimeout)
+	waiting, stopWaiting := context.WithDeadline(ctx, deadline.Add(answerGrace))
+	turn, err := c.refreshing.Wait(waiting, expiredToken{ref, minTTL}, mayWaitForRefresh)
+	stopWaiting()
 
-	turn, err := c.refreshing.Wait(limited, expiredToken{ref, minTTL}, mayWaitForRefresh)
+	limited, cancel := context.WithDeadline(ctx, deadline)
+	defer cancel()
 	timeoutErr := timeoutError(turn, err)
 	asking := limited
 	switch {
@@ -49,12 +55,11 @@ func (p *Peers) TokenAfterRefresh(ctx context.Context, node string, ref model.Re
 		// The other caller has got no token, so this request may have to wait at the node too.
 		turn, err = c.refreshing.Wait(limited, nil, mayWaitForRefresh)
 	}
-	if err != nil && ctx.Err() != nil {
-		return model.Token{}, fmt.Errorf("node %s: %w: %w", node, exchange.ErrNotSent, context.Cause(ctx))
-	}
 
 	var t model.Token
-	if err == nil {
+	if asking.Err() != nil {
+		err = fmt.Errorf("node %s: %w: %w", node, exchange.ErrNotSent, context.Cause(asking))
+	} else if err == nil {
 		t, err = p.At(node).Token(asking, ref, minTTL)
 	}
 	if err != nil && asking.Err() != nil && ctx.Err() == nil { // The router would send an unanswered request again.
