@@ -49,7 +49,8 @@ type Config struct {
 	// because a pointer would move every change to the heap.
 	CheckAccount func(before *model.Account, after model.Account) error
 	// IsOlder reports whether a node runs an earlier version. A group with such a voter
-	// does not become idle. It must not block. If IsOlder is nil, no node is older.
+	// does not become idle, and such a leader gets no Timing.Grace.
+	// It must not block. If IsOlder is nil, no node is older.
 	IsOlder func(node string) bool
 	// MayPatch reports whether every node can apply an entry that has only the changed fields of a record. It must
 	// not block. If MayPatch is nil, entries have whole records.

@@ -6,6 +6,7 @@ import (
 	"net"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -21,7 +22,7 @@ import (
 type linkedCluster struct {
 	*cluster
 	authority *issue.Authority
-	older     string // the node that runs an earlier version
+	older     atomic.Value // the node that runs an earlier version
 	ports     map[string]*link.Port
 	listeners sync.Map // of *pipeListener, by node
 
@@ -37,8 +38,9 @@ func newLinkedCluster(t *testing.T, shards int, older string, names ...string) *
 		t.Fatal(err)
 	}
 	timing := Timing{Heartbeat: 400 * time.Millisecond, Election: 400 * time.Millisecond, Lease: 400 * time.Millisecond, Grace: 3 * time.Second}
-	c := &linkedCluster{cluster: newCluster(t, timing, names...), authority: authority, older: older, ports: map[string]*link.Port{}, moments: map[int64]bool{}}
+	c := &linkedCluster{cluster: newCluster(t, timing, names...), authority: authority, ports: map[string]*link.Port{}, moments: map[int64]bool{}}
 	c.shards = shards
+	c.older.Store(older)
 	for _, name := range names {
 		c.disks[name] = storagetest.NewDisk()
 		c.join(name)
@@ -51,7 +53,7 @@ func (c *linkedCluster) join(name string) {
 	c.t.Helper()
 	port := c.openPort(name)
 	cfg := config(name, c.shards)
-	cfg.Timing, cfg.IsOlder = c.timing, func(node string) bool { return node == c.older }
+	cfg.Timing, cfg.IsOlder = c.timing, func(node string) bool { return node == c.older.Load() }
 	cfg.Transport = func(group uint16) (raft.Transport, error) {
 		t, err := port.Transport(group)
 		if err != nil {
