@@ -47,7 +47,7 @@ func (s *System) timedOut(ref model.Ref) error {
 	if s.snapshots.isQueued(ref) {
 		return errQueued
 	}
-	return model.ErrWaitTimedOut
+	return model.WaitTimedOut()
 }
 
 // overdue ends the wait for a provider that does not answer: callers are told to ask

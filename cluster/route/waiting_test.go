@@ -63,7 +63,7 @@ func (h *herd) answerAfter(wait time.Duration, err error) {
 		case <-time.After(time.Until(ready)):
 			return err
 		case <-ctx.Done():
-			return model.ErrWaitTimedOut
+			return model.WaitTimedOut()
 		}
 	})
 }
@@ -132,7 +132,7 @@ func TestTheOthersGetTheirTokenIfTheFirstCallerHangsUp(t *testing.T) {
 func TestASlowProviderIsNotCalledOverload(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := newHerd(t)
-		h.answerAfter(model.RefreshWaitTimeout, model.ErrWaitTimedOut)
+		h.answerAfter(model.RefreshWaitTimeout, model.WaitTimedOut())
 		h.ask(t.Context(), 10, model.ErrProviderUnavailable)
 		time.Sleep(time.Second)
 		h.answerAfter(time.Minute, nil)
@@ -156,4 +156,20 @@ func TestARefusalForOverloadIsSharedUnlessTheTokenIsValidByThen(t *testing.T) {
 			h.callers.Wait()
 		})
 	}
+}
+
+// Up to 1.2.0, a leader blames the provider whenever a request's own time ends, as the one of this test does.
+func TestALateCallerGetsTheCauseOfTheFirst(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h := newHerd(t)
+		h.answerAfter(model.RefreshWaitTimeout, model.CauseQueued.Refusal(model.ScopeIntegration, time.Second, ""))
+		h.ask(t.Context(), 1, model.ErrProviderUnavailable)
+		time.Sleep(time.Second)
+		h.answerAfter(time.Minute, nil)
+		_, err := h.router.Token(t.Context(), crm, 0)
+		if why, ok := errors.AsType[*model.Unavailable](err); !ok || why.Cause != model.CauseQueued {
+			t.Error(err)
+		}
+		h.callers.Wait()
+	})
 }

@@ -46,6 +46,7 @@ func (p *Peers) TokenAfterRefresh(ctx context.Context, node string, ref model.Re
 
 	limited, cancel := context.WithDeadline(ctx, deadline)
 	defer cancel()
+	hasShared := turn == nil
 	timeoutErr := timeoutError(turn, err)
 	asking := limited
 	switch {
@@ -62,7 +63,10 @@ func (p *Peers) TokenAfterRefresh(ctx context.Context, node string, ref model.Re
 	} else if err == nil {
 		t, err = p.At(node).Token(asking, ref, minTTL)
 	}
-	if err != nil && asking.Err() != nil && ctx.Err() == nil { // The router would send an unanswered request again.
+	// The router would send an unanswered request again. And up to 1.2.0, a node blames the provider for every timeout.
+	timedOutAtNode := time.Until(deadline) < answerGrace && causeOf(err) == model.CauseInFlight
+	isTimeout := asking.Err() != nil || hasShared && timedOutAtNode
+	if err != nil && isTimeout && ctx.Err() == nil {
 		err = timeoutErr
 	}
 	if turn != nil {
@@ -76,8 +80,15 @@ func timeoutError(turn *refreshqueue.Turn, waitErr error) error {
 	if turn != nil {
 		return errNoTurn
 	}
-	if why, ok := errors.AsType[*model.Unavailable](waitErr); ok && why.Cause != "" {
-		return why
+	if causeOf(waitErr) != "" {
+		return waitErr
 	}
-	return model.ErrWaitTimedOut
+	return model.WaitTimedOut()
+}
+
+func causeOf(err error) model.Cause {
+	if why, ok := errors.AsType[*model.Unavailable](err); ok {
+		return why.Cause
+	}
+	return ""
 }

@@ -17,8 +17,10 @@ type Wait struct {
 // can ask again.
 const RefreshWaitTimeout = 10 * time.Second
 
-// ErrWaitTimedOut is the answer to a caller whose time has ended while it waited for a refresh.
-var ErrWaitTimedOut = CauseInFlight.Refusal(ScopeAccount, time.Second, "no answer within the time of the request")
+// WaitTimedOut returns the answer to a caller whose time has ended while it waited for a refresh.
+func WaitTimedOut() *Unavailable {
+	return CauseInFlight.Refusal(ScopeAccount, time.Second, "no answer within the time of the request")
+}
 
 // Work is something that grantd does for an account by itself.
 type Work string
