@@ -7,7 +7,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/monitoring/tracing"
+	"github.com/grantd/grantd/internal/telemetry/tracing"
 )
 
 // A caller that may need a refresh passes here before it reaches the account's actor, so that an overloaded

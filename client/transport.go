@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/grantd/grantd/internal/baseurl"
+	"github.com/grantd/grantd/internal/input/baseurl"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/verdict"
 	"github.com/grantd/grantd/wire"

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/actors/policy"
+	"github.com/grantd/grantd/internal/integration/renewal"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/renewal"
 	"github.com/grantd/grantd/internal/time/instant"
 )
 

@@ -11,11 +11,11 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/grantd/grantd/cluster/consensus"
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/cluster/fitness"
 	"github.com/grantd/grantd/cluster/gossip"
 	"github.com/grantd/grantd/cluster/link"
 	"github.com/grantd/grantd/cluster/placement"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/storage"
 )
 

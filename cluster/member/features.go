@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/cluster/gossip"
 	"github.com/grantd/grantd/cluster/route"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 // Gate returns the check for writes that a node of an earlier version could not read. The member's

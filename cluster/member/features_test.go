@@ -4,9 +4,9 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/cluster/gossip"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 func TestLevelFollowsFromMetadata(t *testing.T) {

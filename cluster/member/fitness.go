@@ -8,10 +8,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/cluster/fitness"
 	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 func (m *Member) newMonitor() *fitness.Monitor {

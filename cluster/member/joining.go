@@ -8,12 +8,12 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/cluster/consensus"
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/cluster/gossip"
 	"github.com/grantd/grantd/cluster/placement"
 	"github.com/grantd/grantd/cluster/ring"
 	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 // join starts to gossip, and returns when the node belongs to a cluster.

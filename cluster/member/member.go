@@ -15,7 +15,6 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/grantd/grantd/cluster/consensus"
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/cluster/fitness"
 	"github.com/grantd/grantd/cluster/gossip"
 	"github.com/grantd/grantd/cluster/link"
@@ -24,6 +23,7 @@ import (
 	"github.com/grantd/grantd/cluster/route"
 	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/storage"
 )
 

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/cluster/consensus"
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 const (

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/grantd/grantd/cluster/feature"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 // Features is the feature level that a node had when it ran last.

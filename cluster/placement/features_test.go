@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/grantd/grantd/cluster/feature"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 func TestLevelOfANodeRestsOnGossipOrItsRecord(t *testing.T) {

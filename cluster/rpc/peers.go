@@ -7,8 +7,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/grantd/grantd/internal/monitoring/tracing"
 	"github.com/grantd/grantd/internal/refreshqueue"
+	"github.com/grantd/grantd/internal/telemetry/tracing"
 	"github.com/grantd/grantd/wire/exchange"
 	"github.com/grantd/grantd/wire/rpcpb"
 )

@@ -7,10 +7,10 @@ import (
 	"net/url"
 	"time"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog/approvalrules"
 	"github.com/grantd/grantd/internal/catalog/hosts"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 // At some providers, a person cannot consent until an administrator has approved the client. A failed flow then

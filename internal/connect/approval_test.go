@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/internal/registry/access"
 )
 

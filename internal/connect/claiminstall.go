@@ -9,9 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 // A link can claim an install that has started at the provider; package install keeps those. The installer confirms

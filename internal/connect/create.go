@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog/consentrules"
 	"github.com/grantd/grantd/internal/catalog/hosts"
 	"github.com/grantd/grantd/internal/catalog/pasted"
@@ -16,6 +15,7 @@ import (
 	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/internal/registry/access"
 )
 

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 func TestAReconnectNamesAndPreselectsItsAccount(t *testing.T) {

@@ -3,9 +3,9 @@ package connect
 import (
 	"testing"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog/catalogtest"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 func TestAPersonEntersWhatAnOlderNodeWouldNotReadFromTheCallback(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/grantd/grantd/cluster/feature"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 // This file has the form of a link that exists only for the sake of older nodes.

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog/consentrules"
 	"github.com/grantd/grantd/internal/catalog/scoperules"
 	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 // Some OpenID Connect servers issue a refresh token only after prompt=consent. Others trust the client, and have no

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 // visitor is a person who follows a link for offline_access.

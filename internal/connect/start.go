@@ -9,7 +9,6 @@ import (
 	"net/url"
 	"time"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/hosts"
 	"github.com/grantd/grantd/internal/catalog/pasted"
@@ -18,6 +17,7 @@ import (
 	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 // View is what a person sees before they go to the provider.

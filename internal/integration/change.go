@@ -12,9 +12,9 @@ import (
 
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/apierrors"
-	"github.com/grantd/grantd/internal/jsonrecord"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/clientkey"
+	"github.com/grantd/grantd/internal/model/jsonrecord"
 )
 
 // Change is an operator's request to make or replace an integration.

@@ -7,9 +7,9 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/wire"
 )
 

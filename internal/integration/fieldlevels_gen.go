@@ -2,7 +2,7 @@
 
 package integration
 
-import "github.com/grantd/grantd/cluster/feature"
+import "github.com/grantd/grantd/internal/model/feature"
 
 // fieldLevels has the feature level that has added each field of the catalogue. All versions know the other fields.
 var fieldLevels = map[string]feature.Level{

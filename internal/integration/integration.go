@@ -10,8 +10,8 @@ import (
 
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/hosts"
-	"github.com/grantd/grantd/internal/jsonrecord"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/jsonrecord"
 )
 
 // Integration is one OAuth client registration. It is shared and never changed.

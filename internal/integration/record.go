@@ -11,8 +11,8 @@ import (
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/apierrors"
 	"github.com/grantd/grantd/internal/catalog/loader"
-	"github.com/grantd/grantd/internal/jsonrecord"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/jsonrecord"
 )
 
 // storedIntegration is an Integration in the store.

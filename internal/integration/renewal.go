@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"time"
 
+	"github.com/grantd/grantd/internal/integration/renewal"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/renewal"
 )
 
 // Renewal returns when the provider accepts a refresh.

@@ -1,8 +1,8 @@
 package integration
 
 import (
-	"github.com/grantd/grantd/internal/jsonrecord"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/jsonrecord"
 )
 
 // An entry that wrongly denies rotation turns off every guard of refresh tokens. So one answer that

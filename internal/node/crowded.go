@@ -5,7 +5,7 @@ import (
 	"net"
 	"syscall"
 
-	"github.com/grantd/grantd/internal/monitoring/loglimit"
+	"github.com/grantd/grantd/internal/telemetry/loglimit"
 )
 
 // fdLimitListener logs a warning when the process may open no more files. The server of

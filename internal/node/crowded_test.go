@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/internal/monitoring/loglimit"
+	"github.com/grantd/grantd/internal/telemetry/loglimit"
 )
 
 // fullListener accepts no connection.

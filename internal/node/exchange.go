@@ -3,10 +3,10 @@ package node
 import (
 	"context"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/connect/exchange"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 // startExchanges lets applications hand over codes and tokens, and sweeps their records until ctx ends.

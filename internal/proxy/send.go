@@ -14,8 +14,8 @@ import (
 
 	"github.com/grantd/grantd/internal/apiauth"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/monitoring/tracing"
 	"github.com/grantd/grantd/internal/outgoing"
+	"github.com/grantd/grantd/internal/telemetry/tracing"
 	"github.com/grantd/grantd/internal/verdict"
 )
 

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/cluster/feature"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/wire"
 )

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/cluster/feature"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/wire"
 )
 

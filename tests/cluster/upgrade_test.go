@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/cluster/feature"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/tests/process"
 )
 

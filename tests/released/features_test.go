@@ -7,9 +7,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/internal/node/storedforms"
 )
 
@@ -65,7 +65,7 @@ func TestWhatTheNewestReleaseLacksIsGated(t *testing.T) {
 	}
 	for kind := range now.kinds() {
 		if err := gate.Account(nil, &model.Account{Ref: model.Ref{Tenant: "acme", ID: "a"}, Kind: kind}); then.kinds()[kind] != (err == nil) {
-			t.Errorf("the type %s (released: %v) gets %v from the gate; see cluster/feature/levels.go", kind, then.kinds()[kind], err)
+			t.Errorf("the type %s (released: %v) gets %v from the gate; see internal/model/feature/levels.go", kind, then.kinds()[kind], err)
 		}
 	}
 }

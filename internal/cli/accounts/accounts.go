@@ -16,10 +16,10 @@ import (
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/flags"
 	"github.com/grantd/grantd/internal/cli/command/output"
+	"github.com/grantd/grantd/internal/display/profiletext"
+	"github.com/grantd/grantd/internal/display/waittext"
 	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/profilewords"
-	"github.com/grantd/grantd/internal/waitwords"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -66,7 +66,7 @@ func accountsList() command.Command {
 				}
 				return []string{
 					a.Name(), a.State, cmp.Or(listedReason(a), Remark(a)), a.Integration, a.Type, strconv.FormatUint(a.Generation, 10),
-					output.Time(a.ExpiresAt), output.Time(a.NextRefreshAt), a.DisplayName, profilewords.Holder(a.Holder), listedOrganisations(a),
+					output.Time(a.ExpiresAt), output.Time(a.NextRefreshAt), a.DisplayName, profiletext.Holder(a.Holder), listedOrganisations(a),
 				}
 			},
 			Page: func(ctx context.Context, cursor string, limit int) ([]wire.Account, string, error) {
@@ -166,7 +166,7 @@ func Print(in *command.Input, asJSON bool, a wire.Account) error {
 		rows = append(rows, []string{"incident", a.Incident}, []string{"advice", model.IncidentAdvice})
 	}
 	if a.Wait != nil {
-		rows = append(rows, []string{"wait", waitwords.Account(*a.Wait)})
+		rows = append(rows, []string{"wait", waittext.Account(*a.Wait)})
 	}
 	if c := a.LastCheck; c != nil {
 		rows = append(rows, []string{"last check", output.Time(c.At) + ", " + c.Result})

@@ -8,7 +8,7 @@ import (
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/flags"
-	"github.com/grantd/grantd/internal/profilewords"
+	"github.com/grantd/grantd/internal/display/profiletext"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -36,7 +36,7 @@ grantd does this by itself for new accounts, and when proxied calls keep failing
 
 // listedOrganisations returns the organisations of an account for a table.
 func listedOrganisations(a wire.Account) string {
-	name, remark := profilewords.Organisations(a.Organisations)
+	name, remark := profiletext.Organisations(a.Organisations)
 	return strings.TrimSpace(name + " " + remark)
 }
 
@@ -62,8 +62,8 @@ func profileRows(a wire.Account) (rows [][]string) {
 		add("  name", o.Name)
 		add("  api url", o.APIURL)
 	}
-	if profilewords.HasRemoved(a) {
-		add("advice", "The provider no longer lists a removed organisation for this account. "+profilewords.RemovedAdvice)
+	if profiletext.HasRemoved(a) {
+		add("advice", "The provider no longer lists a removed organisation for this account. "+profiletext.RemovedAdvice)
 	}
 	return rows
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/flags"
 	"github.com/grantd/grantd/internal/cli/command/output"
-	"github.com/grantd/grantd/internal/profilewords"
+	"github.com/grantd/grantd/internal/display/profiletext"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -35,8 +35,8 @@ func installsList() command.Command {
 			Member: "installs",
 			Header: []string{"INSTALL", "INTEGRATION", "HOLDER", "ORGANISATION", "CREATED", "EXPIRES"},
 			Row: func(i wire.Install) []string {
-				organisation, _ := profilewords.Organisations(i.Organisations)
-				return []string{i.ID, i.Integration, profilewords.Holder(i.Holder), organisation, output.Time(i.CreatedAt), output.Time(i.ExpiresAt)}
+				organisation, _ := profiletext.Organisations(i.Organisations)
+				return []string{i.ID, i.Integration, profiletext.Holder(i.Holder), organisation, output.Time(i.CreatedAt), output.Time(i.ExpiresAt)}
 			},
 			Page: func(ctx context.Context, cursor string, limit int) ([]wire.Install, string, error) {
 				f.Cursor, f.Limit = cursor, limit

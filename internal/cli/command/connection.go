@@ -15,9 +15,9 @@ import (
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/cli/command/envvar"
 	"github.com/grantd/grantd/internal/cli/command/localnode"
+	"github.com/grantd/grantd/internal/display/waittext"
 	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/outgoing"
-	"github.com/grantd/grantd/internal/waitwords"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -109,7 +109,7 @@ func Explain(in *Input, err error) error {
 	case client.CodeOf(err) == wire.CodeNarrowTokenRefused:
 		return err // waiting does not help
 	case errors.As(err, &answer) && answer.Cause != "" && answer.Temporary():
-		return fmt.Errorf("%w; %s", err, waitwords.Refusal(answer.Problem, answer.RetryAfter))
+		return fmt.Errorf("%w; %s", err, waittext.Refusal(answer.Problem, answer.RetryAfter))
 	case errors.As(err, &answer) && answer.RetryAfter > 0:
 		return fmt.Errorf("%w; try again in %v", err, answer.RetryAfter)
 	case errors.As(err, &answer) && answer.Code == wire.CodeInternal:

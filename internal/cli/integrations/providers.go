@@ -15,7 +15,7 @@ import (
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/flags"
 	"github.com/grantd/grantd/internal/cli/command/output"
-	"github.com/grantd/grantd/internal/profilewords"
+	"github.com/grantd/grantd/internal/display/profiletext"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -75,8 +75,8 @@ func showProvider(in *command.Input, asJSON bool, p wire.Provider) error {
 		[]string{"refresh token dies idle", seconds(p.RefreshTokenIdle)},
 		[]string{"a revocation ends", p.RevocationRevokes},
 		[]string{"live tokens of a user", atMost(p.TokenCap)},
-		[]string{"holder", profilewords.HolderFound(p)},
-		[]string{"organisations", profilewords.OrganisationFound(p)},
+		[]string{"holder", profiletext.HolderFound(p)},
+		[]string{"organisations", profiletext.OrganisationFound(p)},
 		[]string{"why no names", p.NoProfile},
 		[]string{"further secrets", strings.Join(slices.Sorted(maps.Keys(p.AnswerSecrets)), ", ")},
 		[]string{"ends", retirementOf(p)},

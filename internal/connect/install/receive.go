@@ -11,7 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/consentrules"
 	"github.com/grantd/grantd/internal/catalog/hosts"
@@ -22,6 +21,7 @@ import (
 	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 // Provider speaks with the provider, as connect.Provider does.

@@ -7,8 +7,8 @@ import (
 	"encoding/json"
 	"time"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 const (

@@ -4,10 +4,10 @@ import (
 	"context"
 	"log/slog"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/internal/profile"
 	"github.com/grantd/grantd/internal/registry/jobs"
 )

@@ -5,9 +5,9 @@ package storedforms
 import (
 	"slices"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/connect/install"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/internal/registry/apikeys"
 	"github.com/grantd/grantd/internal/registry/installation"
 	"github.com/grantd/grantd/internal/registry/integrations"

@@ -8,8 +8,8 @@ import (
 	"regexp"
 	"time"
 
-	"github.com/grantd/grantd/internal/jsonrecord"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/jsonrecord"
 	"github.com/grantd/grantd/internal/registry"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/internal/registry/withdrawn"

@@ -5,8 +5,8 @@ import (
 	"crypto/sha256"
 	"strings"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 )
 
 // This file has the forms that exist only for the sake of older nodes. Each makes a node that does not know a limit

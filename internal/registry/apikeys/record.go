@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/wire"
 )

@@ -12,8 +12,8 @@ import (
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/loader"
 	"github.com/grantd/grantd/internal/integration"
-	"github.com/grantd/grantd/internal/jsonrecord"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/jsonrecord"
 )
 
 // Preview checks a series of changes to providers and integrations without making them. Each call sees what the

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/catalog/loader"
 	"github.com/grantd/grantd/internal/integration"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/internal/registry"
 	"github.com/grantd/grantd/internal/registry/grantkey"
 	"github.com/grantd/grantd/internal/time/clock"

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/events/delivery"
-	"github.com/grantd/grantd/internal/jsonrecord"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/jsonrecord"
 	"github.com/grantd/grantd/internal/registry/access"
 )
 

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/grantd/grantd/internal/display/waittext"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/waitwords"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -63,7 +63,7 @@ func (a accountFacts) status() status {
 		return cmp.Or(s, a.unremarkable())
 	}
 	s = cmp.Or(s, status{Look: "warn", Title: "Waiting"})
-	s.Text = strings.TrimSpace(s.Text + " " + sentence(waitwords.Account(*a.Wait)))
+	s.Text = strings.TrimSpace(s.Text + " " + sentence(waittext.Account(*a.Wait)))
 	return s
 }
 

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/display/waittext"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/waitwords"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -125,7 +125,7 @@ func inWords(e *client.Error) string {
 	}
 	text, ok := refusals[e.Code]
 	if e.Code == wire.CodeProviderUnavailable && e.Cause != "" {
-		text = sentence(waitwords.Refusal(e.Problem, e.RetryAfter))
+		text = sentence(waittext.Refusal(e.Problem, e.RetryAfter))
 	} else if !ok {
 		var kept []string
 		for sentence := range strings.SplitSeq(strings.TrimSuffix(e.Detail, "."), ". ") {

@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/display/profiletext"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/profilewords"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -19,8 +19,8 @@ type whose struct {
 }
 
 func whoseAccount(a wire.Account) whose {
-	w := whose{Holder: profilewords.Holder(a.Holder)}
-	w.Organisation, w.Remark = profilewords.Organisations(a.Organisations)
+	w := whose{Holder: profiletext.Holder(a.Holder)}
+	w.Organisation, w.Remark = profiletext.Organisations(a.Organisations)
 	return w
 }
 
@@ -36,7 +36,7 @@ func (a accountFacts) describable() bool {
 func (a accountFacts) organisationRemoved() status {
 	return status{
 		Title: "An organisation was removed",
-		Text:  "The provider no longer lists it for this account. " + profilewords.RemovedAdvice + " If they have restored it at the provider, choose “Ask the provider again”.",
+		Text:  "The provider no longer lists it for this account. " + profiletext.RemovedAdvice + " If they have restored it at the provider, choose “Ask the provider again”.",
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/grantd/grantd/internal/providersearch"
+	"github.com/grantd/grantd/internal/display/providersearch"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -12,9 +12,9 @@ import (
 	"strings"
 
 	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/display/providersearch"
 	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/providersearch"
 	"github.com/grantd/grantd/wire"
 )
 

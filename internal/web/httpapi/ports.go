@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"net/url"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/apiauth"
 	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/events/delivery"
@@ -16,6 +15,7 @@ import (
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/mcpgateway"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/internal/model/listing"
 	"github.com/grantd/grantd/internal/monitoring/health"
 	"github.com/grantd/grantd/internal/proxy"

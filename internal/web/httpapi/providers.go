@@ -6,8 +6,8 @@ import (
 
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/provenance"
+	"github.com/grantd/grantd/internal/display/providersearch"
 	"github.com/grantd/grantd/internal/input/clean"
-	"github.com/grantd/grantd/internal/providersearch"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -4,8 +4,8 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/audit"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/internal/web/dashboard"
 )

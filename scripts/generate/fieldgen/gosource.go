@@ -76,7 +76,7 @@ func levelsSource(fields []*field) ([]byte, error) {
 
 package integration
 
-import "github.com/grantd/grantd/cluster/feature"
+import "github.com/grantd/grantd/internal/model/feature"
 
 // fieldLevels has the feature level that has added each field of the catalogue. All versions know the other fields.
 var fieldLevels = map[string]feature.Level{

@@ -123,7 +123,7 @@ func (d declarations) field(declared gosource.Field, nameTag string) (*field, er
 		return nil, errors.New("the comment above the field must describe it for operators, in whole sentences")
 	}
 	if nameTag != "field" && f.tag.Get("since") != "" {
-		return nil, errors.New("only a field can have the tag since; a new member needs a feature in cluster/feature/levels.go")
+		return nil, errors.New("only a field can have the tag since; a new member needs a feature in internal/model/feature/levels.go")
 	}
 	if err := checkTags(f); err != nil {
 		return nil, err

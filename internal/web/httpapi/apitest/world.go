@@ -21,7 +21,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"go.opentelemetry.io/otel/trace"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/envelope"
 	"github.com/grantd/grantd/internal/audit/signature"
 	"github.com/grantd/grantd/internal/catalog/loader"
@@ -31,6 +30,7 @@ import (
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/mcpgateway"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/internal/model/listing"
 	"github.com/grantd/grantd/internal/monitoring/health"
 	"github.com/grantd/grantd/internal/proxy"

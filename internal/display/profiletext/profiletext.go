@@ -1,6 +1,6 @@
-// Package profilewords describes the holder and the organisations of an account for people, so that the commands
+// Package profiletext describes the holder and the organisations of an account for people, so that the commands
 // and the dashboard say the same. Its results contain text from providers, which callers must escape.
-package profilewords
+package profiletext
 
 import (
 	"cmp"

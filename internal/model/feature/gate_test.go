@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/cluster/feature"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/internal/node/storedforms"
 )
 

@@ -1,4 +1,4 @@
-package waitwords
+package waittext
 
 import (
 	"maps"

@@ -20,8 +20,8 @@ import (
 	sdk "go.opentelemetry.io/otel/sdk/trace"
 	"go.opentelemetry.io/otel/trace"
 
-	"github.com/grantd/grantd/internal/monitoring/tracing"
 	"github.com/grantd/grantd/internal/outgoing"
+	"github.com/grantd/grantd/internal/telemetry/tracing"
 )
 
 // Config says where spans go, and which.

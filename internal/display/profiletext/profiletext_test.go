@@ -1,4 +1,4 @@
-package profilewords
+package profiletext
 
 import (
 	"strings"

@@ -11,7 +11,7 @@ import (
 	otlp "go.opentelemetry.io/proto/otlp/collector/trace/v1"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/grantd/grantd/internal/monitoring/tracing/collector"
+	"github.com/grantd/grantd/internal/telemetry/tracing/collector"
 )
 
 func open(t *testing.T, url string) *collector.Collector {

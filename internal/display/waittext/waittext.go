@@ -1,6 +1,6 @@
-// Package waitwords says in plain words what waits, why, and until when. The commands and the dashboard
+// Package waittext says in plain words what waits, why, and until when. The commands and the dashboard
 // share it, so that they say the same. A value from a later version is shown as it is.
-package waitwords
+package waittext
 
 import (
 	"cmp"
