@@ -22,7 +22,7 @@ RUNS     ?= 3
 FAULT    ?= .*
 
 # Go programs besides grantd. They are modules of their own, since grantd needs none of their packages.
-GO_MODULES := tests/servers/go tests/released/programs tests/released/apidiff scripts/release
+GO_MODULES := tests/support/servers/go tests/released/programs tests/released/apidiff scripts/release
 
 # Every module of the repository, the main one first.
 ALL_MODULES = . $(dir $(shell git ls-files '*/go.mod'))
@@ -101,7 +101,7 @@ test-%:
 # A test would otherwise have to compile these servers within its time-out.
 .PHONY: servers
 servers:
-	@$(GO) -C tests/servers/go list -export ./localkms ./locals3 >/dev/null
+	@$(GO) -C tests/support/servers/go list -export ./localkms ./locals3 >/dev/null
 
 .PHONY: sim
 sim: ## simulate crashes at every write to the disk, and SEEDS random lives, from FIRST on, of a node, of clusters and of their copies
@@ -228,4 +228,4 @@ tidy-check: ## check that make tidy would change nothing
 
 .PHONY: clean
 clean: ## remove what was built and fetched
-	rm -rf bin client/typescript/dist tests/sdk/typescript/build tests/*/node_modules tests/*/*/node_modules client/*/node_modules client/examples/*/node_modules
+	rm -rf bin client/typescript/dist tests/sdk/typescript/build tests/*/node_modules tests/*/*/node_modules tests/support/servers/*/node_modules client/*/node_modules client/examples/*/node_modules

@@ -1,7 +1,7 @@
 version: 2
 updates:
   - package-ecosystem: gomod
-    directories: [/, /scripts/release, /tests/mcp/goagent, /tests/released/apidiff, /tests/released/programs, /tests/servers/go]
+    directories: [/, /scripts/release, /tests/mcp/goagent, /tests/released/apidiff, /tests/released/programs, /tests/support/servers/go]
     schedule: {interval: weekly}
     cooldown: {default-days: 7}
     commit-message: {prefix: all}
@@ -21,12 +21,12 @@ updates:
       - /client/typescript
       - /client/examples/recipes
       - /client/examples/typescript
-      - /tests/browser
+      - /tests/support/browser
       - /tests/conformance
       - /tests/mcp
       - /tests/sdk/typescript
-      - /tests/servers/emulate
-      - /tests/servers/oidc-provider
+      - /tests/support/servers/emulate
+      - /tests/support/servers/oidc-provider
     schedule: {interval: monthly}
     cooldown: {default-days: 7}
     commit-message: {prefix: all}

@@ -17,7 +17,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/grantd/grantd/bench/worker"
-	programs "github.com/grantd/grantd/tests/process"
+	programs "github.com/grantd/grantd/tests/support/process"
 )
 
 // TestMain also is the program that runs the processes of strategies.

@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/bench/worker"
-	programs "github.com/grantd/grantd/tests/process"
+	programs "github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/grantd/grantd/bench/service"
-	programs "github.com/grantd/grantd/tests/process"
+	programs "github.com/grantd/grantd/tests/support/process"
 )
 
 func TestReplicatedPostgresKeepsTheGrant(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 
 	"github.com/grantd/grantd/envelope"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/tests/kms"
+	"github.com/grantd/grantd/tests/support/kms"
 )
 
 // keysets keeps wrapped keysets in memory.

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/envelope"
-	"github.com/grantd/grantd/tests/kms"
+	"github.com/grantd/grantd/tests/support/kms"
 )
 
 // rotating is a key whose service can replace it behind its address.

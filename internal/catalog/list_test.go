@@ -14,8 +14,8 @@ import (
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/catalogtest"
 	"github.com/grantd/grantd/internal/catalog/provenance"
-	"github.com/grantd/grantd/tests/lists"
 	waytable "github.com/grantd/grantd/tests/quirks/ways"
+	"github.com/grantd/grantd/tests/support/lists"
 )
 
 var update = flag.Bool("update", false, "write docs/generated/providers.md anew")

@@ -10,7 +10,7 @@ import (
 
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/catalogtest"
-	"github.com/grantd/grantd/tests/lists"
+	"github.com/grantd/grantd/tests/support/lists"
 )
 
 const guidesFile = "../../docs/generated/setup-guides.md"

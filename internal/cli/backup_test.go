@@ -21,8 +21,8 @@ import (
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/outfile"
 	"github.com/grantd/grantd/storage"
-	"github.com/grantd/grantd/tests/kms"
-	"github.com/grantd/grantd/tests/s3"
+	"github.com/grantd/grantd/tests/support/kms"
+	"github.com/grantd/grantd/tests/support/s3"
 )
 
 // oneGroup has the same state for each group.

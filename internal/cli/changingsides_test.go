@@ -31,8 +31,8 @@ import (
 	"github.com/grantd/grantd/internal/cli/clitest"
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/envvar"
-	servers "github.com/grantd/grantd/tests/database"
-	"github.com/grantd/grantd/tests/tokentable"
+	servers "github.com/grantd/grantd/tests/support/database"
+	"github.com/grantd/grantd/tests/support/tokentable"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/envvar"
-	servers "github.com/grantd/grantd/tests/database"
+	servers "github.com/grantd/grantd/tests/support/database"
 )
 
 // TestMariaDBGetsAccountsBackAndGivesThemAgain runs a real node. The database is that of a system that

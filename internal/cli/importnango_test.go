@@ -16,7 +16,7 @@ import (
 	"github.com/grantd/grantd/internal/cli/clitest"
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/envvar"
-	"github.com/grantd/grantd/tests/nango"
+	"github.com/grantd/grantd/tests/support/nango"
 	"github.com/grantd/grantd/wire"
 )
 

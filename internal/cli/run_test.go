@@ -11,7 +11,7 @@ import (
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/envvar"
 	"github.com/grantd/grantd/internal/cli/command/localnode"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 func TestUsageErrorsExitWithTwoAndSayWhat(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/selfsigned"
+	"github.com/grantd/grantd/tests/support/selfsigned"
 )
 
 func TestACertFileWithoutAuthoritiesIsReported(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/lists"
+	"github.com/grantd/grantd/tests/support/lists"
 )
 
 var update = flag.Bool("update", false, "write the table of docs/generated/configuration.md")

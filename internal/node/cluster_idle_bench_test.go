@@ -19,7 +19,7 @@ import (
 	"github.com/grantd/grantd/cluster/link/issue"
 	"github.com/grantd/grantd/envelope"
 	"github.com/grantd/grantd/internal/config"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // clusterEnv names a file with a configuration. If it is set, the test binary runs as a node

@@ -21,7 +21,7 @@ import (
 	"github.com/grantd/grantd/internal/node"
 	"github.com/grantd/grantd/internal/node/nodetest"
 	"github.com/grantd/grantd/storage/storagetest"
-	"github.com/grantd/grantd/tests/s3"
+	"github.com/grantd/grantd/tests/support/s3"
 )
 
 // markEvery is a minute for users.

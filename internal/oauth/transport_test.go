@@ -17,7 +17,7 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/outgoing"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 func containsAny(s string, parts ...string) bool {

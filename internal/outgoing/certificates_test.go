@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/selfsigned"
+	"github.com/grantd/grantd/tests/support/selfsigned"
 )
 
 var thisMachine = Options{Allow: []Exception{{Prefix: netip.MustParsePrefix("127.0.0.1/32")}}, Resolver: noNames}

@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/forwardproxy"
+	"github.com/grantd/grantd/tests/support/forwardproxy"
 )
 
 // noNames is the resolver of a network in which outside names do not resolve.

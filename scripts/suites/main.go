@@ -121,7 +121,7 @@ func (s *suite) goTest(tests []test, r *report) error {
 	return errors.Join(r.read(events), cmd.Wait())
 }
 
-// environment returns the suite's variables. Package tests/process reads TEST_PROGRAMS.
+// environment returns the suite's variables. Package tests/support/process reads TEST_PROGRAMS.
 func (s *suite) environment() []string {
 	programs := "TEST_PROGRAMS=all"
 	if s.goAlone {

@@ -71,7 +71,7 @@ var suites = []*suite{
 		name: "system", about: "real nodes with outside servers, databases and faults, and the manual's commands", flags: []string{"-p=3", "-parallel=4"},
 		tests: []pattern{
 			"tests/cluster", "tests/chaos", "tests/grants", "tests/manual", "tests/proxy", "tests/balancer", "tests/operations", "tests/kill",
-			"tests/mcp", "tests/credentials", "tests/pages", "tests/authserver", "tests/quirks:TestEntriesAtEmulators",
+			"tests/mcp", "tests/credentials", "tests/pages", "tests/support/authserver", "tests/quirks:TestEntriesAtEmulators",
 			"bench:TestOnlyALockSavesTheGrant", "bench:TestKilledProcessesStartAgain", "bench:TestOthersAnswerForAProcessThatStaysAway",
 			"bench:TestReplicatedPostgres*",
 			"internal/moving/accountfile/database:TestPostgres", "internal/moving/accountfile/database:TestMariaDB",

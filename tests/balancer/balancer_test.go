@@ -1,4 +1,4 @@
-package balancer
+package balancer_test
 
 import (
 	"fmt"
@@ -10,7 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/balancer"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // caller has a connection for each request, so that it repeats none itself.
@@ -18,9 +19,9 @@ func caller(timeout time.Duration) *http.Client {
 	return &http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: timeout}
 }
 
-func threeNodes(t *testing.T, calls http.HandlerFunc) (nodes []*Node, addrs []string) {
+func threeNodes(t *testing.T, calls http.HandlerFunc) (nodes []*balancer.Node, addrs []string) {
 	for range 3 {
-		n := StartNode(t, "127.0.0.1:0", (*httptest.Server).Start, calls)
+		n := balancer.StartNode(t, "127.0.0.1:0", (*httptest.Server).Start, calls)
 		nodes, addrs = append(nodes, n), append(addrs, n.Addr)
 	}
 	return nodes, addrs
@@ -39,33 +40,33 @@ func eachProgram(t *testing.T, test func(t *testing.T, program string)) {
 func TestRequestsGoToTheBestNodes(t *testing.T) {
 	eachProgram(t, func(t *testing.T, program string) {
 		for _, tc := range []struct {
-			states [3]State
-			best   State
+			states [3]balancer.State
+			best   balancer.State
 		}{
-			{[3]State{Ready, Ready, Frozen}, Ready},
-			{[3]State{Dead, Ready, Ready}, Ready},
-			{[3]State{Unready, Ready, Starting}, Ready},
-			{[3]State{Dead, Dead, Unready}, Unready},
-			{[3]State{Frozen, Unready, Frozen}, Unready},
-			{[3]State{Unready, Starting, Unready}, Unready},
-			{[3]State{Busy, Busy, Busy}, Busy},
+			{[3]balancer.State{balancer.Ready, balancer.Ready, balancer.Frozen}, balancer.Ready},
+			{[3]balancer.State{balancer.Dead, balancer.Ready, balancer.Ready}, balancer.Ready},
+			{[3]balancer.State{balancer.Unready, balancer.Ready, balancer.Starting}, balancer.Ready},
+			{[3]balancer.State{balancer.Dead, balancer.Dead, balancer.Unready}, balancer.Unready},
+			{[3]balancer.State{balancer.Frozen, balancer.Unready, balancer.Frozen}, balancer.Unready},
+			{[3]balancer.State{balancer.Unready, balancer.Starting, balancer.Unready}, balancer.Unready},
+			{[3]balancer.State{balancer.Busy, balancer.Busy, balancer.Busy}, balancer.Busy},
 		} {
 			t.Run(fmt.Sprint(tc.states), func(t *testing.T) {
 				t.Parallel()
 				nodes, addrs := threeNodes(t, nil)
-				url, client := Front(t, program, addrs, shortProbes(program)...), caller(4*time.Second)
-				AwaitOnly(t, client, url, nodes...)
-				var best []*Node
+				url, client := balancer.Front(t, program, addrs, shortProbes(program)...), caller(4*time.Second)
+				balancer.AwaitOnly(t, client, url, nodes...)
+				var best []*balancer.Node
 				for i, n := range nodes {
 					n.Set(tc.states[i])
 					if tc.states[i] == tc.best {
 						best = append(best, n)
 					}
 				}
-				if tc.best == Busy && program == "haproxy" {
+				if tc.best == balancer.Busy && program == "haproxy" {
 					awaitFailedProbes(t, client, url, "/all-failed")
 				}
-				AwaitOnly(t, client, url, best...)
+				balancer.AwaitOnly(t, client, url, best...)
 			})
 		}
 	})
@@ -102,11 +103,11 @@ func awaitFailedProbes(t *testing.T, client *http.Client, url, path string) {
 func TestANodeReturnsByItself(t *testing.T) {
 	eachProgram(t, func(t *testing.T, program string) {
 		nodes, addrs := threeNodes(t, nil)
-		url, client := Front(t, program, addrs), caller(time.Minute)
-		nodes[0].Set(Unready)
-		AwaitOnly(t, client, url, nodes[1:]...)
-		nodes[0].Set(Ready)
-		AwaitOnly(t, client, url, nodes...)
+		url, client := balancer.Front(t, program, addrs), caller(time.Minute)
+		nodes[0].Set(balancer.Unready)
+		balancer.AwaitOnly(t, client, url, nodes[1:]...)
+		nodes[0].Set(balancer.Ready)
+		balancer.AwaitOnly(t, client, url, nodes...)
 	})
 }
 
@@ -170,7 +171,7 @@ func (f *faults) serve(w http.ResponseWriter, r *http.Request) {
 	case "crash":
 		panic(http.ErrAbortHandler)
 	case "hang":
-		Hang(r)
+		balancer.Hang(r)
 	case "slow":
 		select {
 		case <-f.release:
@@ -182,7 +183,7 @@ func (f *faults) serve(w http.ResponseWriter, r *http.Request) {
 func withFaults(t *testing.T, program string, changes ...string) (f *faults, url string) {
 	f = &faults{release: make(chan struct{}), arrivals: map[string]int{}}
 	_, addrs := threeNodes(t, f.serve)
-	return f, Front(t, program, addrs, changes...)
+	return f, balancer.Front(t, program, addrs, changes...)
 }
 
 func TestOnlyAnUnansweredTokenReadIsRepeated(t *testing.T) {

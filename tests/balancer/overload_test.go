@@ -1,4 +1,4 @@
-package balancer
+package balancer_test
 
 import (
 	"io"
@@ -11,8 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/balancer"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 const overloadedBody = `{"status": 503, "code": "overloaded"}`
@@ -54,7 +55,7 @@ func (o *overload) refuses(t *testing.T, url, request string) bool {
 
 func TestOverloadIsPassedOnOnce(t *testing.T) {
 	eachProgram(t, func(t *testing.T, program string) {
-		for _, state := range []State{Ready, Unready, Busy} {
+		for _, state := range []balancer.State{balancer.Ready, balancer.Unready, balancer.Busy} {
 			t.Run(string(state), func(t *testing.T) {
 				t.Parallel()
 				var o overload
@@ -62,9 +63,9 @@ func TestOverloadIsPassedOnOnce(t *testing.T) {
 				for _, n := range nodes {
 					n.Set(state)
 				}
-				url := Front(t, program, addrs, shortProbes(program)...)
-				if program == "haproxy" && state != Ready {
-					awaitFailedProbes(t, caller(time.Minute), url, map[State]string{Unready: "/none-ready", Busy: "/all-failed"}[state])
+				url := balancer.Front(t, program, addrs, shortProbes(program)...)
+				if program == "haproxy" && state != balancer.Ready {
+					awaitFailedProbes(t, caller(time.Minute), url, map[balancer.State]string{balancer.Unready: "/none-ready", balancer.Busy: "/all-failed"}[state])
 				}
 				for _, request := range slices.Concat(tokenReads, otherRequests) {
 					o.refuses(t, url, request)
@@ -86,8 +87,8 @@ func TestOverloadMarksNoNodeAsDown(t *testing.T) {
 	eachProgram(t, func(t *testing.T, program string) {
 		var o overload
 		_, addrs := threeNodes(t, o.serve)
-		addrs[2] = StartNode(t, "127.0.0.1:0", (*httptest.Server).Start, nil).Addr
-		url := Front(t, program, addrs, longProbes[program]...)
+		addrs[2] = balancer.StartNode(t, "127.0.0.1:0", (*httptest.Server).Start, nil).Addr
+		url := balancer.Front(t, program, addrs, longProbes[program]...)
 		for _, request := range []string{tokenReads[0], otherRequests[0]} {
 			const requests = 200
 			refused := 0
@@ -108,14 +109,14 @@ func TestOverloadMarksNoNodeAsDown(t *testing.T) {
 func TestTheChartPassesOverloadOnOnce(t *testing.T) {
 	t.Parallel()
 	var o overload
-	service := StartNode(t, "127.0.0.1:0", (*httptest.Server).Start, o.serve)
-	pod := StartNode(t, "127.0.0.1:0", (*httptest.Server).Start, nil)
+	service := balancer.StartNode(t, "127.0.0.1:0", (*httptest.Server).Start, o.serve)
+	pod := balancer.StartNode(t, "127.0.0.1:0", (*httptest.Server).Start, nil)
 	addr := process.FreeAddr(t)
-	config := Shipped(t, "../helm/files/haproxy.cfg", append([]string{
+	config := balancer.Shipped(t, "../helm/files/haproxy.cfg", append([]string{
 		":::8420 v4v6", addr, ":::8421 v4v6", process.FreeAddr(t), " resolvers dns init-addr none", "", `{{ include "grantd.slots" . }}`, "1",
 		"{{ $name }}-ready.{{ $domain }}:8420", service.Addr, "{{ $name }}-nodes.{{ $domain }}:8420", pod.Addr,
 	}, longProbes["haproxy"]...)...)
-	Start(t, addr, "haproxy", "-db", "-f", rig.TempFile(t, regexp.MustCompile(`{{.*}}`).ReplaceAllString(config, "")))
+	balancer.Start(t, addr, "haproxy", "-db", "-f", rig.TempFile(t, regexp.MustCompile(`{{.*}}`).ReplaceAllString(config, "")))
 	for _, request := range slices.Concat(tokenReads, otherRequests) {
 		if !o.refuses(t, "http://"+addr, request) {
 			t.Errorf("%s did not go to the Service", request)

@@ -19,8 +19,8 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/retry"
-	"github.com/grantd/grantd/tests/balancer"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/balancer"
+	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/wire"
 )
 

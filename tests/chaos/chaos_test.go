@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // These environment variables say how much the tests run; see the Makefile.

@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/envelope"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/wire"
 )
 

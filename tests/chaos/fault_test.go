@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/actors"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // fault is a way to break a cluster and to repair it.

@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // Names of what the test creates. The names of namespaces and file systems contain the id

@@ -8,7 +8,7 @@ import (
 
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/tests/witness"
+	"github.com/grantd/grantd/tests/support/witness"
 )
 
 // row is the result of one fault.

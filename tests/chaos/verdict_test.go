@@ -14,7 +14,7 @@ import (
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/tests/witness"
+	"github.com/grantd/grantd/tests/support/witness"
 	"github.com/grantd/grantd/wire"
 )
 

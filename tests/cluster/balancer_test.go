@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/tests/balancer"
+	"github.com/grantd/grantd/tests/support/balancer"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -6,8 +6,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/tests/released/history"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // buildingRelease keeps parallel tests from building the same release twice.

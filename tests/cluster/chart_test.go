@@ -10,7 +10,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // chart is what a kubelet reads of the objects that the Helm chart renders.

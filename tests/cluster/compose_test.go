@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/tests/balancer"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/balancer"
+	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/wire"
 )
 

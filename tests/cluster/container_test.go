@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/balancer"
+	"github.com/grantd/grantd/tests/support/balancer"
 )
 
 // imageUser is the user and the group of the container image.

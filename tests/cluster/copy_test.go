@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // TestRefusedCopyLeavesOnlyByARestore follows the advice that a refused copy gives. The copy does not

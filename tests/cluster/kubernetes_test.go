@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // podValues has short times, as the configuration of other tests. All pods are in one network, so each

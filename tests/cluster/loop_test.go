@@ -21,9 +21,9 @@ import (
 
 	"github.com/grantd/grantd/cluster/ring"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/browser"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -35,8 +35,8 @@ import (
 // its old id, and the job that waited continues.
 func TestDeadGrantIsToldMendedInABrowserAndTheJobGoesOn(t *testing.T) {
 	t.Parallel()
-	must(t, process.DependsOn("../browser"))
-	chromium := browser.Find(t, "../browser")
+	must(t, process.DependsOn("../support/browser"))
+	chromium := browser.Find(t)
 	c := newCluster(t)
 	nodes := c.add("n1", "n2", "n3")
 	balancer := httptest.NewTLSServer(c.balance(nodes))

@@ -13,8 +13,8 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/model/feature"
-	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/tests/released/history"
+	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/wire"
 )
 

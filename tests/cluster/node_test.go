@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 const (

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // pod runs a node in a container. Its files and its environment are those that a kubelet makes.

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // practiseAsDocumented runs the commands of "Practise a restore" on the machine of a running node.

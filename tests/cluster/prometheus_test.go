@@ -14,7 +14,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 const prometheusFolder = "../../deploy/prometheus"

@@ -6,7 +6,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/wire"
 	"github.com/grantd/grantd/wire/rpcpb"
 )

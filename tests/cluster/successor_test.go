@@ -14,7 +14,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // TestLostNodesThatReturnEndNoGrant: two of three nodes are lost while accounts are refreshed. The

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model/feature"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // TestNodesAreUpgradedOneByOne replaces three nodes of the previous version with nodes of

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/balancer"
-	"github.com/grantd/grantd/tests/browser"
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/balancer"
+	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -62,7 +62,7 @@ func (c *company) connectInABrowser(t *testing.T) {
 		session, err = c.api.CreateSession(t.Context(), wire.NewSession{Tenant: "acme"})
 		return err
 	}))
-	chromium := browser.Find(t, "../browser")
+	chromium := browser.Find(t)
 	var problems []string
 	chromium.Run(t, "company.mjs", map[string]string{"executable": chromium.Executable, "url": publicURL, "session": session.Key.Reveal()}, &problems)
 	for _, problem := range problems {

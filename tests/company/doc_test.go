@@ -13,7 +13,7 @@ package company
 import (
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 func TestMain(m *testing.M) {

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/cluster/link/issue"
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // insideHosts are all names that the nodes know.

@@ -18,11 +18,11 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/time/retry"
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/balancer"
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
-	"github.com/grantd/grantd/tests/s3"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/balancer"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
+	"github.com/grantd/grantd/tests/support/s3"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 const legacy, modern = "2025-11-25", "2026-07-28"

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 type fields = map[string]any

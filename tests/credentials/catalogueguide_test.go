@@ -19,7 +19,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // guideExample is one of the imaginary APIs in docs/connect/catalogue.md.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

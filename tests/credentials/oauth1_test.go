@@ -13,7 +13,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -25,7 +25,7 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/time/retry"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/bench"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // runBench runs grantd bench, reads its JSON into report, and returns what it printed. It must leave no

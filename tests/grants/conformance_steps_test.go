@@ -4,7 +4,7 @@ import (
 	"net/url"
 
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/tests/authserver"
+	"github.com/grantd/grantd/tests/support/authserver"
 )
 
 // conformanceSteps are the steps that both servers support.

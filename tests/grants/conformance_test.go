@@ -13,8 +13,8 @@ import (
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/bench/strict/stricttest"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // Most of grantd's tests use the demo provider in place of a real server, so it must

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	crowd "github.com/grantd/grantd/bench/herd"
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // The size of the benchmark. It needs a few more open files than callers; see ulimit -n.
@@ -63,7 +63,7 @@ func median(v []float64) float64 {
 func startBare(b *testing.B) string {
 	b.Helper()
 	bin := filepath.Join(b.TempDir(), "bare")
-	if err := process.Build("..", "./bare", bin); err != nil {
+	if err := process.Build("..", "./support/bare", bin); err != nil {
 		b.Fatal(err)
 	}
 	const answer = `{"type":"oauth2","access_token":"sat_` + "0123456789012345678901234567890123456789012" + `","token_type":"Bearer","expires_at":"2026-01-01T00:00:00Z","scopes":[],"generation":2}`

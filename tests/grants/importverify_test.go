@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/rig"
-	"github.com/grantd/grantd/tests/tokentable"
+	"github.com/grantd/grantd/tests/support/rig"
+	"github.com/grantd/grantd/tests/support/tokentable"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -18,8 +18,8 @@ import (
 	"github.com/grantd/grantd/internal/node/nodetest"
 	"github.com/grantd/grantd/internal/oauth"
 	"github.com/grantd/grantd/internal/oauth/grants"
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // oidc-provider ends a grant whose refresh token is replayed, and spends that token before it refuses a resource.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/oauth"
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // These tests run whole flows of a client that signs, against oidc-provider. The client

@@ -15,8 +15,8 @@ import (
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/node"
 	"github.com/grantd/grantd/internal/node/nodetest"
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/actors"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // cause is a way in which the node is killed. Either it is the name of a point of a

@@ -11,7 +11,7 @@ import (
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/storage"
-	"github.com/grantd/grantd/tests/witness"
+	"github.com/grantd/grantd/tests/support/witness"
 )
 
 // stored is what the node's store has about an account at the end.

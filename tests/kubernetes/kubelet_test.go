@@ -18,7 +18,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // kubelet runs the pods of an API server on this machine, and is their scheduler and their DNS.

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/s3"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/s3"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -21,7 +21,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // apiServer is an API server of Kubernetes, with etcd, on loopback.

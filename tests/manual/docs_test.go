@@ -17,10 +17,10 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/config"
-	"github.com/grantd/grantd/tests/database"
-	"github.com/grantd/grantd/tests/nango"
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/database"
+	"github.com/grantd/grantd/tests/support/nango"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // Every command in README.md, CONTRIBUTING.md and docs/ is run. For each document, bash runs

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // A block that is fenced as "text output" or "json output" shows all that the sh block before

@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/grantd/grantd/tests/apidoc"
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/apidoc"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

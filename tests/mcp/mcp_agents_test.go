@@ -15,9 +15,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/browser"
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -147,7 +147,7 @@ func (w *agentWorld) openAgent(t *testing.T, agent *agentProcess, key string) (l
 }
 
 func (w *agentWorld) consentInABrowser(t *testing.T, agent *agentProcess) {
-	chromium, user := browser.Find(t, "../browser"), w.newUser()
+	chromium, user := browser.Find(t), w.newUser()
 	link := w.openAgent(t, agent, w.mint(t, w.backend, user))
 	var page string
 	chromium.Run(t, "confirm.mjs", map[string]string{"executable": chromium.Executable, "app": w.app.URL, "user": user, "link": link}, &page)

@@ -17,9 +17,9 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/web/duplex"
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -6,7 +6,7 @@
 //
 // It accepts only access tokens that ISSUER issued for RESOURCE and that have not expired.
 // Sessions and their events are in memory, so that a client can resume a stream. Like the
-// servers in ../servers it prints "listening ADDR" and ends when its standard input does.
+// servers in ../support/servers it prints "listening ADDR" and ends when its standard input does.
 import { randomUUID } from 'node:crypto';
 import process from 'node:process';
 import { InMemoryEventStore } from '@modelcontextprotocol/sdk/examples/shared/inMemoryEventStore.js';

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/time/retry"
-	"github.com/grantd/grantd/tests/rig"
-	"github.com/grantd/grantd/tests/s3"
+	"github.com/grantd/grantd/tests/support/rig"
+	"github.com/grantd/grantd/tests/support/s3"
 )
 
 // TestScheduledBackupsOutliveAKilledNode kills a node in the middle of its first backup. The next

@@ -20,7 +20,7 @@ import (
 
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/bench/strict/stricttest"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

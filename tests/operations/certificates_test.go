@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/rig"
-	"github.com/grantd/grantd/tests/selfsigned"
+	"github.com/grantd/grantd/tests/support/rig"
+	"github.com/grantd/grantd/tests/support/selfsigned"
 )
 
 // ownServer is a customer's own authorization server, API and MCP server. It demands a client secret.

@@ -12,8 +12,8 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // confine runs a program as an ordinary user. The only folder that can be written is $2.

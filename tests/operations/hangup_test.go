@@ -11,8 +11,8 @@ import (
 
 	"github.com/grantd/grantd/cluster/link/issue"
 	"github.com/grantd/grantd/internal/time/retry"
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 const gossipKey = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=\n"

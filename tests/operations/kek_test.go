@@ -15,9 +15,9 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/time/retry"
-	"github.com/grantd/grantd/tests/kms"
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/kms"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // TestANodeOutlivesTheReaderOfItsLog, such as a collector at the other end of a pipe.

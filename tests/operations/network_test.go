@@ -13,9 +13,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/forwardproxy"
-	"github.com/grantd/grantd/tests/rig"
-	"github.com/grantd/grantd/tests/selfsigned"
+	"github.com/grantd/grantd/tests/support/forwardproxy"
+	"github.com/grantd/grantd/tests/support/rig"
+	"github.com/grantd/grantd/tests/support/selfsigned"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // TestAVolumeWithoutPermissions: every file has mode 0777 there, as in SMB shares, Azure Files and

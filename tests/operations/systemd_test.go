@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // TestTheServiceManagerIsTold that the node is ready, alive and stopping, as systemd asks for it.

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/time/retry"
-	"github.com/grantd/grantd/tests/rig"
-	"github.com/grantd/grantd/tests/s3"
+	"github.com/grantd/grantd/tests/support/rig"
+	"github.com/grantd/grantd/tests/support/s3"
 )
 
 // TestASingleNodeLearnsOfItsSuccessor at the place of its backups: it has no port at which the new

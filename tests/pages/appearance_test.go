@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -13,8 +13,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/grantd/grantd/tests/browser"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -82,7 +82,7 @@ func startBlocked(t *testing.T, blocked string) (node *rig.Node, product string)
 // who first declines and then approves. The person then connects their account.
 func TestApprovalInABrowser(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t, "../browser")
+	chromium := browser.Find(t)
 	const (
 		cancelled = "error=access_denied&error_subcode=cancel"
 		required  = "error=access_denied&error_description=AADSTS90094%3A+Ask+an+administrator."

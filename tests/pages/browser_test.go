@@ -11,9 +11,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/browser"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -60,7 +60,7 @@ type dashboardSeen struct {
 // proxy: a grant is dead, and its customer authorises again at a real authorization server.
 func TestDashboardInABrowser(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t, "../browser")
+	chromium := browser.Find(t)
 	g, public := startBehindTLS(t)
 	a := rig.SignedAccount{Node: g, Server: rig.StartSigned(t, public+"/callback"), Chromium: chromium, ClientID: authserver.Signed}
 	a.Register(false, "")

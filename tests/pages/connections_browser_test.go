@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/browser"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -72,7 +72,7 @@ func useProduct(a rig.SignedAccount, p *product) {
 	a.Must(http.MethodPost, "/v1/sessions", wire.NewSession{Tenant: "acme", Origins: []string{p.url}}, &s)
 	p.session.Store(&s)
 	var seen connectionsSeen
-	chromium := browser.FindComplete(a.T, "../browser")
+	chromium := browser.FindComplete(a.T)
 	chromium.Run(a.T, "connections.mjs", map[string]any{"executable": chromium.Executable, "product": p.url + "/", "pictures": a.T.ArtifactDir(), "logins": map[string]string{"ada": "user-1", "bea": "user-2"}}, &seen)
 	for page, want := range map[string]string{
 		"ended": "Needs your permission again", "open": "Continue in the new window.", "closed": "Not connected yet.", "again": "127.0.0.1: Connected", "phone": "Needs your permission again",
@@ -108,7 +108,7 @@ type componentSeen struct {
 // replace a key that ends soon, rename an account and disconnect it. Then requests fail.
 func TestComponentInFrameworks(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t, "../browser")
+	chromium := browser.Find(t)
 	g := rig.StartGrantd(t)
 	provider := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/logo.svg" {

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // pageGoal is the processor time that a node should need at most for a page of the dashboard.

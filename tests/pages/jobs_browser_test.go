@@ -15,15 +15,15 @@ import (
 
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/bench/strict/stricttest"
-	"github.com/grantd/grantd/tests/browser"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 
 // TestOperatorsJobsInABrowser does an operator's jobs at a new node, in a real browser, and counts the clicks.
 func TestOperatorsJobsInABrowser(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t, "../browser")
+	chromium := browser.Find(t)
 	g, public := startBehindTLS(t)
 	demo := strict.DemoClients()[0]
 	demo.RedirectURIs = []string{public + "/callback"}

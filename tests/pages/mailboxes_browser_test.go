@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/browser"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -28,7 +28,7 @@ const (
 // way in a popup than on a phone, and if the application confirms its links.
 func TestMailboxesInABrowser(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t, "../browser")
+	chromium := browser.Find(t)
 	for name, c := range map[string]struct{ phone, confirms bool }{
 		"desktop":           {},
 		"desktop-confirmed": {confirms: true},

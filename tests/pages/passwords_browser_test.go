@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/browser"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -16,7 +16,7 @@ import (
 // origin of all pages. It runs without TLS, because the tests have no certificate that Chromium trusts.
 func TestFormsWithAPasswordManager(t *testing.T) {
 	t.Parallel()
-	chromium := browser.FindComplete(t, "../browser")
+	chromium := browser.FindComplete(t)
 	g := rig.StartGrantd(t)
 	api := httptest.NewServer(keyedAPI())
 	t.Cleanup(api.Close)

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/browser"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -33,7 +33,7 @@ func TestPicturesOfTheManual(t *testing.T) {
 	if folder == "" {
 		t.Skip("make pictures runs this")
 	}
-	chromium := browser.Find(t, "../browser")
+	chromium := browser.Find(t)
 	g := rig.StartGrantd(t)
 	// The node's first look at all accounts, ten seconds after its start, tells it how many usually need reauth.
 	// Only a later rise is a finding.

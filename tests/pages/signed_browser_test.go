@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/browser"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -22,7 +22,7 @@ import (
 // a code. At the end the account is disconnected and its grant is revoked.
 func TestGrantOfASigningClientLivesItsLifeInABrowser(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t, "../browser")
+	chromium := browser.Find(t)
 	for client, tokenType := range map[string]string{authserver.Signed: "Bearer", authserver.Bound: "DPoP"} {
 		t.Run(client, func(t *testing.T) {
 			g, public := startBehindTLS(t)

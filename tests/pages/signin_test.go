@@ -14,9 +14,9 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/time/retry"
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/browser"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -34,7 +34,7 @@ type signInSeen struct {
 // groups and addresses only from its userinfo endpoint.
 func TestPeopleSignInAtARealIssuer(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t, "../browser")
+	chromium := browser.Find(t)
 	g, public := startBehindTLS(t)
 	issuer := authserver.Start(t, authserver.OIDCProvider, authserver.Options{
 		RedirectURI: public + "/ui/signin/callback", AccessTTL: time.Hour,

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // A browser keeps cookies and sends forms. It runs no scripts, and follows no redirect to another host.

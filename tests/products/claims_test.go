@@ -9,8 +9,8 @@ import (
 
 	"github.com/grantd/grantd/internal/catalog/loader"
 	"github.com/grantd/grantd/internal/catalog/provenance"
-	"github.com/grantd/grantd/tests/lists"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/lists"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 func TestTheRecordedVersionsAreTheClaimedOnes(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // A reply is an HTTP response that has been read.

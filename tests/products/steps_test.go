@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

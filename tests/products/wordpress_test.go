@@ -8,7 +8,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -15,10 +15,10 @@ import (
 
 	"github.com/grantd/grantd/cluster/link/issue"
 	"github.com/grantd/grantd/internal/time/retry"
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/balancer"
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/balancer"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/authserver"
+	"github.com/grantd/grantd/tests/support/authserver"
 	"github.com/grantd/grantd/wire"
 
-	"github.com/grantd/grantd/tests/balancer"
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/balancer"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // gateway starts nginx with the configuration from docs/use/gateway.md, once for each API, and returns

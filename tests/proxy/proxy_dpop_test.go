@@ -11,8 +11,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -20,7 +20,7 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 

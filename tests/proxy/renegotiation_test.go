@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
-	"github.com/grantd/grantd/tests/selfsigned"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
+	"github.com/grantd/grantd/tests/support/selfsigned"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -13,10 +13,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/balancer"
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/balancer"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // site is what an operator puts into a file of deploy/balancer.

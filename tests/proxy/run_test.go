@@ -26,9 +26,9 @@ import (
 
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/bench/strict/stricttest"
-	"github.com/grantd/grantd/tests/authserver"
-	"github.com/grantd/grantd/tests/process"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -137,7 +137,7 @@ func TestUnmodifiedProgramsCallAnAPI(t *testing.T) {
 	})
 	token := tokenOf(r.Proxied, "acme/crm")
 	get := filepath.Join(t.TempDir(), "get")
-	if err := process.Build("..", "./get", get); err != nil {
+	if err := process.Build("..", "./support/get", get); err != nil {
 		t.Fatal(err)
 	}
 	for _, tc := range []struct {

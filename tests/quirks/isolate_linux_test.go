@@ -3,7 +3,7 @@ package quirks
 import (
 	"golang.org/x/sys/unix"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // isolate moves the tests into a network that has only loopback, if the system allows that.

@@ -14,11 +14,11 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/grantd/grantd/tests/forwardproxy"
-	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/tests/quirks/ways"
-	"github.com/grantd/grantd/tests/rig"
-	"github.com/grantd/grantd/tests/selfsigned"
+	"github.com/grantd/grantd/tests/support/forwardproxy"
+	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/tests/support/rig"
+	"github.com/grantd/grantd/tests/support/selfsigned"
 )
 
 // binaryVariable names a build of grantd to test in place of this checkout's, such as an earlier release.

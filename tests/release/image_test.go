@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // container runs a command in the unpacked image $1 as a container engine does: with a network of its own,

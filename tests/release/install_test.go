@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // TestInstallScript runs install.sh against a web server with the files of the release.

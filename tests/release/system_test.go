@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // system is a copy of this machine's file system. Packages are installed there, and nothing of that

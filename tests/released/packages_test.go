@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/tests/released/history"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // publicPackages are the packages that other programs import.

@@ -17,8 +17,8 @@ import (
 
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/bench/strict/stricttest"
-	"github.com/grantd/grantd/tests/apidoc"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/apidoc"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // versions are the folders of released versions.

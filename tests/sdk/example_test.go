@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/browser"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 func TestTypeScriptExampleInABrowser(t *testing.T) {
@@ -60,7 +60,7 @@ func (e example) command(t *testing.T, args ...string) string {
 // exampleInABrowser takes the steps of docs/start/tutorial.md with an example application.
 func exampleInABrowser(t *testing.T, app *exec.Cmd) {
 	t.Helper()
-	chromium := browser.Find(t, "../browser")
+	chromium := browser.Find(t)
 	e := startExample(t, app)
 	var seen []string
 	chromium.Run(t, "example.mjs", map[string]string{

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // root is the top of the checkout.
@@ -16,7 +16,7 @@ const root = "../.."
 
 // dependOnClients makes cached results depend on what Node.js and Python read.
 var dependOnClients = sync.OnceValue(func() error {
-	return process.DependsOn(".", "../browser", "../mcp", root+"/client", root+"/docs", root+"/internal/web/httpapi/openapi.json")
+	return process.DependsOn(".", "../support/browser", "../mcp", root+"/client", root+"/docs", root+"/internal/web/httpapi/openapi.json")
 })
 
 // grantd returns the path of the build that all suites share. If GRANTD_BIN is set, it names the

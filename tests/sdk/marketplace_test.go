@@ -9,13 +9,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/browser"
+	"github.com/grantd/grantd/tests/support/browser"
 )
 
 // TestAnInstallInABrowser takes the steps of docs/start/marketplace.md, while another customer tries to get the install.
 func TestAnInstallInABrowser(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t, "../browser")
+	chromium := browser.Find(t)
 	e := startExample(t, node(t, tsExample, "--import", "tsx", "main.ts"))
 	e.command(t, "integrations", "put", "demo", "--install-return-url", e.app+"/installed", "--on-transfer", "refuse", "--set", `marketplace_starts=["redirect"]`)
 	marketplace := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

@@ -8,8 +8,8 @@ import (
 	"os/exec"
 	"testing"
 
-	"github.com/grantd/grantd/tests/balancer"
-	"github.com/grantd/grantd/tests/rig"
+	"github.com/grantd/grantd/tests/support/balancer"
+	"github.com/grantd/grantd/tests/support/rig"
 )
 
 // Both programs print a token and the second page of a list.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // TestJavaExampleReportsARefusedToken adds the case that tests/manual cannot bring about with grantd dev.

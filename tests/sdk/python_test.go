@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // python returns the command that runs Python in a folder of the checkout, with the packages that

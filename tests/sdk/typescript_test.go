@@ -10,7 +10,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // The folders of the TypeScript client, of its tests and of its example, from the top of the checkout.

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 const modulePath = "github.com/grantd/grantd"

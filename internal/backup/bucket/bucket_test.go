@@ -23,8 +23,8 @@ import (
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/retry"
 	"github.com/grantd/grantd/storage"
-	"github.com/grantd/grantd/tests/kms"
-	"github.com/grantd/grantd/tests/s3"
+	"github.com/grantd/grantd/tests/support/kms"
+	"github.com/grantd/grantd/tests/support/s3"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

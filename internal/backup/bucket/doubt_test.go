@@ -18,7 +18,7 @@ import (
 	"github.com/grantd/grantd/internal/backup"
 	"github.com/grantd/grantd/internal/backup/bucket"
 	"github.com/grantd/grantd/internal/backup/schedule"
-	"github.com/grantd/grantd/tests/s3"
+	"github.com/grantd/grantd/tests/support/s3"
 )
 
 // TestWhatABucketSaysIsDoubted: times, lists and locks of a service are not always what they seem.

@@ -10,7 +10,7 @@ import (
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/loader"
 	"github.com/grantd/grantd/internal/catalog/tokenrequest"
-	"github.com/grantd/grantd/tests/selfsigned"
+	"github.com/grantd/grantd/tests/support/selfsigned"
 )
 
 func TestAuthoritiesAreReadAsPeopleGiveThem(t *testing.T) {

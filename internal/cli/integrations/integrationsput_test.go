@@ -13,7 +13,7 @@ import (
 	"github.com/grantd/grantd/internal/cli/clitest"
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/envvar"
-	"github.com/grantd/grantd/tests/selfsigned"
+	"github.com/grantd/grantd/tests/support/selfsigned"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/grantd/grantd/internal/cli/clitest"
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/envvar"
-	servers "github.com/grantd/grantd/tests/database"
+	servers "github.com/grantd/grantd/tests/support/database"
 )
 
 const importedFromPostgres = `CREATE TABLE connections (customer text, provider text, credentials jsonb, notes text);

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/lists"
+	"github.com/grantd/grantd/tests/support/lists"
 )
 
 func TestOpenAPIDocumentHasTheFieldsOfAMessage(t *testing.T) {

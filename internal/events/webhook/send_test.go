@@ -16,7 +16,7 @@ import (
 
 	"github.com/grantd/grantd/internal/events/delivery"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // receive sends a message to a server with the handler h.

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/tokentable"
+	"github.com/grantd/grantd/tests/support/tokentable"
 )
 
 var tableSeeds = flag.Uint64("tables.seeds", 2, "how many seeds TestTablesOfFrameworks tries")

@@ -9,7 +9,7 @@ import (
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/scopeaccess"
 	"github.com/grantd/grantd/internal/integration"
-	"github.com/grantd/grantd/tests/lists"
+	"github.com/grantd/grantd/tests/support/lists"
 )
 
 func TestDescriptionsNameEntriesAndAreTranslated(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/loader"
 	"github.com/grantd/grantd/internal/connect"
-	"github.com/grantd/grantd/tests/lists"
+	"github.com/grantd/grantd/tests/support/lists"
 )
 
 // ownWords matches a step of a path that is no menu item: it has a comma, a colon, the word "the",

@@ -10,7 +10,7 @@ import (
 
 	"github.com/grantd/grantd/internal/catalog/scopeaccess"
 	"github.com/grantd/grantd/internal/connect"
-	"github.com/grantd/grantd/tests/lists"
+	"github.com/grantd/grantd/tests/support/lists"
 )
 
 func TestTheActionsOfScopesAreThoseOfTheMessages(t *testing.T) {

@@ -22,8 +22,8 @@ import (
 	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/internal/web/httpapi"
 	"github.com/grantd/grantd/internal/web/httpapi/apitest"
-	"github.com/grantd/grantd/tests/apidoc"
-	"github.com/grantd/grantd/tests/lists"
+	"github.com/grantd/grantd/tests/support/apidoc"
+	"github.com/grantd/grantd/tests/support/lists"
 	"github.com/grantd/grantd/wire"
 )
 

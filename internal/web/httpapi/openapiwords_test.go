@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/lists"
+	"github.com/grantd/grantd/tests/support/lists"
 )
 
 // constants returns the values of all string constants of a type in a source file.

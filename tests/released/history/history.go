@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/process"
+	"github.com/grantd/grantd/tests/support/process"
 )
 
 // Each released version is named by its commit and the subject of that commit. The subject finds the

@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/tests/process"
 	"github.com/grantd/grantd/tests/released"
+	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/grantd/grantd/tests/authserver"
+	"github.com/grantd/grantd/tests/support/authserver"
 )
 
 func TestTheCertificateAuthorityOfAMySQLAddress(t *testing.T) {

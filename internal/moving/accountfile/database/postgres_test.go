@@ -8,7 +8,7 @@ import (
 
 	"github.com/grantd/grantd/internal/moving/accountfile"
 	"github.com/grantd/grantd/internal/moving/accountfile/database"
-	servers "github.com/grantd/grantd/tests/database"
+	servers "github.com/grantd/grantd/tests/support/database"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -9,7 +9,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/grantd/grantd/internal/model"
-	servers "github.com/grantd/grantd/tests/nango"
+	servers "github.com/grantd/grantd/tests/support/nango"
 	"github.com/grantd/grantd/wire"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/selfsigned"
+	"github.com/grantd/grantd/tests/support/selfsigned"
 )
 
 func TestTheClientForAProxyFollowsTheSDKsVariables(t *testing.T) {
