@@ -2,7 +2,6 @@ package route
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
@@ -28,8 +27,7 @@ func (r *Router) tokenThroughGate(ctx context.Context, shard int, ref model.Ref,
 		return r.token(ctx, shard, ref, minTTL)
 	}
 	t, err := r.token(limited, shard, ref, minTTL)
-	why, ok := errors.AsType[*model.Unavailable](err)
-	timedOutAtLeader := ok && why.Cause == model.CauseInFlight
+	timedOutAtLeader := model.CauseOf(err) == model.CauseInFlight
 	if timedOutAtLeader || err != nil && limited.Err() != nil {
 		r.cfg.Overloaded.Add(1)
 		return t, errTurnTooLate

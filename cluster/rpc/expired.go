@@ -2,7 +2,6 @@ package rpc
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -64,7 +63,7 @@ func (p *Peers) TokenAfterRefresh(ctx context.Context, node string, ref model.Re
 		t, err = p.At(node).Token(asking, ref, minTTL)
 	}
 	// The router would send an unanswered request again. And up to 1.2.0, a node blames the provider for every timeout.
-	timedOutAtNode := time.Until(deadline) < answerGrace && causeOf(err) == model.CauseInFlight
+	timedOutAtNode := time.Until(deadline) < answerGrace && model.CauseOf(err) == model.CauseInFlight
 	isTimeout := asking.Err() != nil || hasShared && timedOutAtNode
 	if err != nil && isTimeout && ctx.Err() == nil {
 		err = timeoutErr
@@ -80,15 +79,8 @@ func timeoutError(turn *refreshqueue.Turn, waitErr error) error {
 	if turn != nil {
 		return errNoTurn
 	}
-	if causeOf(waitErr) != "" {
+	if model.CauseOf(waitErr) != "" {
 		return waitErr
 	}
 	return model.WaitTimedOut()
-}
-
-func causeOf(err error) model.Cause {
-	if why, ok := errors.AsType[*model.Unavailable](err); ok {
-		return why.Cause
-	}
-	return ""
 }

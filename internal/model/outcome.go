@@ -225,3 +225,11 @@ func IsWait(err error) bool {
 	why, ok := errors.AsType[*Unavailable](err)
 	return ok && why.Cause != ""
 }
+
+// CauseOf returns the cause of the [Unavailable] in err, or "" if there is none.
+func CauseOf(err error) Cause {
+	if why, ok := errors.AsType[*Unavailable](err); ok {
+		return why.Cause
+	}
+	return ""
+}
