@@ -40,7 +40,7 @@ type httpCaller struct {
 func newHTTPCaller(addrs []string, first int, path string, header wire.Secret, pause time.Duration) *httpCaller {
 	first %= len(addrs)
 	c := &httpCaller{addrs: slices.Concat(addrs[first:], addrs[:first]), path: path, header: header, pause: pause}
-	_ = c.connect(time.Now().Add(patience)) // the first request tries again
+	_ = c.connect(time.Now().Add(callerTimeout)) // the first request tries again
 	return c
 }
 

@@ -62,7 +62,7 @@ func (t *trial) killOnce(ctx context.Context, account int, after time.Duration, 
 	case <-arrived:
 	case <-ctx.Done():
 		return ctx.Err()
-	case <-time.After(patience):
+	case <-time.After(callerTimeout):
 		return errors.New("bench: the provider got no request for a token that has expired")
 	}
 	t.provider.release()
@@ -72,7 +72,7 @@ func (t *trial) killOnce(ctx context.Context, account int, after time.Duration, 
 	victim.kill()
 	next := request{account: account}
 	if staysAway {
-		next.patience = lastPatience
+		next.timeout = lastCallerTimeout
 	}
 	t.askBeside(ctx, &work, next, killed, all)
 	if staysAway {

@@ -17,15 +17,15 @@ import (
 type request struct {
 	at      time.Duration
 	account int
-	// patience is how long the caller waits before it hangs up; 0: [patience].
-	patience time.Duration
+	// timeout is how long the caller waits before it hangs up; 0: [callerTimeout].
+	timeout time.Duration
 }
 
 // hangsUp reports whether the caller gives up early, on purpose.
-func (r request) hangsUp() bool { return r.patience != 0 && r.patience < patience }
+func (r request) hangsUp() bool { return r.timeout != 0 && r.timeout < callerTimeout }
 
-// patience is how long callers wait for a token.
-const patience = 10 * time.Second
+// callerTimeout is how long callers wait for a token.
+const callerTimeout = 10 * time.Second
 
 // maxWait is the longest wait that a histogram holds, in microseconds.
 const maxWait = int64(10 * time.Minute / time.Microsecond)
@@ -86,7 +86,7 @@ func (w *waits) noteToken(account int, token wire.Secret, imported bool, due tim
 
 // ask sends a request that was due at a time, and notes how it ended.
 func (t *trial) ask(ctx context.Context, c caller, r request, due time.Time, into *waits) {
-	token, err := c.ask(ctx, accountName(r.account), due.Add(cmp.Or(r.patience, patience)))
+	token, err := c.ask(ctx, accountName(r.account), due.Add(cmp.Or(r.timeout, callerTimeout)))
 	waited := time.Since(due)
 	day := t.scenario.day
 	if day.dooms(r.account) {

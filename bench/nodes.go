@@ -163,7 +163,7 @@ func callTimeoutFor(hold time.Duration) []string {
 		defaultTimeout = 45 * time.Second
 		maxTimeout     = 5 * time.Minute
 	)
-	needed := (hold + patience).Round(time.Second)
+	needed := (hold + callerTimeout).Round(time.Second)
 	if needed <= defaultTimeout {
 		return nil
 	}

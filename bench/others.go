@@ -83,7 +83,7 @@ func setUp() Scenario {
 		t.provider.release()
 		c := t.manager.caller(0)
 		defer c.close()
-		token, err := c.ask(ctx, accountName(0), time.Now().Add(patience))
+		token, err := c.ask(ctx, accountName(0), time.Now().Add(callerTimeout))
 		switch {
 		case err != nil:
 		case token == "":

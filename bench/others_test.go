@@ -147,7 +147,7 @@ func TestAnInterruptedScenarioHasNoTable(t *testing.T) {
 		}
 		c := newHTTPCaller([]string{server.Listener.Addr().String()}, 0, "/", "", again)
 		if _, err := c.ask(ctx, "a0", time.Now().Add(time.Hour)); !errors.Is(err, context.Canceled) {
-			t.Errorf("%q: a caller with much patience: %v", begun, err)
+			t.Errorf("%q: a caller with a long timeout: %v", begun, err)
 		}
 		server.Close()
 	}

@@ -213,7 +213,7 @@ func TestANodeRefreshesExpiredAccountsOnlyForCallers(t *testing.T) {
 			t.Error("the node's memory is not measured")
 		}
 		tr.provider.recordRotations()
-		return tr.load(ctx, []request{{account: 0, patience: lastPatience}, {account: 19, patience: lastPatience}}, 1), nil
+		return tr.load(ctx, []request{{account: 0, timeout: lastCallerTimeout}, {account: 19, timeout: lastCallerTimeout}}, 1), nil
 	}
 	tr := &trial{strategy: Strategy{start: nodes(1)}, scenario: Scenario{run: run}}
 	r, err := tr.run(t.Context(), programs.GrantdBinary(t))

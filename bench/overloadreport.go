@@ -149,7 +149,7 @@ func (t Table) overloadPlots() []plot {
 			for _, second := range r.Overload.Timeline {
 				value := metric.value(second)
 				if nobodyServed := metric.scale == chart.Logarithmic && value == 0; nobodyServed {
-					value = float64(patience.Milliseconds())
+					value = float64(callerTimeout.Milliseconds())
 				}
 				addPoint(&c, r.Strategy, second.Start+second.Seconds/2, value)
 			}

@@ -151,7 +151,7 @@ func steady(perSecond float64, during time.Duration, accounts int) []request {
 func hangUps(accounts int) []request {
 	all := make([]request, 2*accounts)
 	for i := range accounts {
-		all[i] = request{account: i, patience: 150 * time.Millisecond}
+		all[i] = request{account: i, timeout: 150 * time.Millisecond}
 		all[accounts+i] = request{at: time.Second, account: i}
 	}
 	return all

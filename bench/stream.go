@@ -12,7 +12,7 @@ const (
 	// streamCallers are connected when a stream begins. They divide evenly among three or four processes.
 	streamCallers = 24
 	// maxValidCallers is twice what is needed if each caller with a valid token waits until its timeout.
-	maxValidCallers = 2 * validRate * int(patience/time.Second)
+	maxValidCallers = 2 * validRate * int(callerTimeout/time.Second)
 )
 
 // maxExpiredCallers returns how many callers can wait for refreshes at once. Each has a connection, and the other
@@ -97,7 +97,7 @@ func (t *trial) sendCall(ctx context.Context, from caller, c *call, due time.Tim
 	if single, ok := from.(singleCaller); ok {
 		ask = single.askOnce
 	}
-	token, err := ask(ctx, accountName(c.account), due.Add(patience))
+	token, err := ask(ctx, accountName(c.account), due.Add(callerTimeout))
 	c.waited = time.Since(due)
 	c.outcome = callFailed
 	if err == nil && t.works(token, c.account, due) {

@@ -106,8 +106,8 @@ func (t *trial) works(token wire.Secret, number int, at time.Time) bool {
 	return t.provider.accepts(token, first.id) && (token != first.AccessToken || at.Before(first.ExpiresAt))
 }
 
-// lastPatience is how long callers wait when a scenario is over. Locks and claims end before that.
-const lastPatience = 75 * time.Second
+// lastCallerTimeout is how long callers wait when a scenario is over. Locks and claims end before that.
+const lastCallerTimeout = 75 * time.Second
 
 // result counts what became of the grants. Callers first ask again for accounts that gave no token, with a
 // provider that works: a grant whose refresh token is lost ends only when the old one comes again.
@@ -125,7 +125,7 @@ func (t *trial) result(ctx context.Context, w *waits) Result {
 	}
 	var again []request
 	for number := range w.unserved {
-		again = append(again, request{account: number, patience: lastPatience})
+		again = append(again, request{account: number, timeout: lastCallerTimeout})
 	}
 	unserved := t.load(ctx, again, connectedCallers).unserved
 	result.ProviderRequests, result.ProviderPeak = t.provider.refreshes()

@@ -16,8 +16,8 @@ import (
 // wakeCallers is how many tokens the job asks for at the same time.
 const wakeCallers = 128
 
-// wakePatience is for how long the job asks again, once a second, for a token that it did not get.
-const wakePatience = time.Minute
+// wakeTimeout is for how long the job asks again, once a second, for a token that it did not get.
+const wakeTimeout = time.Minute
 
 // Woken is the result of a job that asks for the tokens of resting accounts, as a nightly sync does.
 type Woken struct {
@@ -58,7 +58,7 @@ func (r *ScaleReport) wake(ctx context.Context, c ScaleConfig, m *nodeManager) e
 			if err != nil {
 				repeated.Add(1)
 			}
-			for err != nil && time.Since(begin) < wakePatience && sleepUntil(ctx, time.Now().Add(time.Second)) {
+			for err != nil && time.Since(begin) < wakeTimeout && sleepUntil(ctx, time.Now().Add(time.Second)) {
 				t, err = m.api.Token(ctx, scaleRef(account).String(), 0)
 			}
 			*wait = time.Since(begin)
