@@ -9,7 +9,7 @@ import (
 // this package, possibly inside *[Unavailable]. All methods may be called
 // concurrently and end with their context.
 //
-// CONTRIBUTING.md lists the files that a new operation touches.
+// contributing/extending.md lists the files that a new operation touches.
 type AccountOperations interface {
 	// Token returns a credential that serves for at least minTTL if the provider's
 	// lifetimes allow it. It must not block when such a token is at hand: it is

@@ -13,7 +13,7 @@ func TestGeneratedFilesAreCurrent(t *testing.T) {
 	}
 	for name, content := range files {
 		if !isCurrent(filepath.Join(root, name), content) {
-			t.Errorf("%s is stale or was edited by hand; change its source, which CONTRIBUTING.md names, and run: make generate", name)
+			t.Errorf("%s is stale or was edited by hand; change its source, which contributing/extending.md names, and run: make generate", name)
 		}
 	}
 }

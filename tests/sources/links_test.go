@@ -19,7 +19,7 @@ var link = regexp.MustCompile(`\]\(([^)\s:]+)\)(?:: ` + "`([A-Za-z]+)`" + `)?`)
 // as in docs/decisions/irreversible-steps.md.
 func TestLinksInTheDocumentsLeadSomewhere(t *testing.T) {
 	names := []string{"README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", "tests/README.md"}
-	for _, pattern := range []string{"docs/*.md", "docs/*/*.md", "*/DESIGN.md", "*/*/DESIGN.md", "*/*/*/DESIGN.md"} {
+	for _, pattern := range []string{"contributing/*.md", "docs/*.md", "docs/*/*.md", "*/DESIGN.md", "*/*/DESIGN.md", "*/*/*/DESIGN.md"} {
 		files, err := fs.Glob(os.DirFS("../.."), pattern)
 		if err != nil {
 			t.Fatal(err)
