@@ -202,6 +202,9 @@ func (p *callsPage) writeObjects() error {
 	return nil
 }
 
+// ignoredField is the description of each field that a request may have, and that grantd ignores.
+const ignoredField = "Read-only. It is accepted so that you can send back the answer of a GET."
+
 // writeFields writes an object's fields in the order in which its source text has them.
 func (p *callsPage) writeFields(s *openapi3.Schema, source []byte) {
 	if len(s.Properties) == 0 {
@@ -209,12 +212,17 @@ func (p *callsPage) writeFields(s *openapi3.Schema, source []byte) {
 	}
 	place := func(name string) int { return bytes.Index(source, fmt.Appendf(nil, "%q: {", name)) }
 	p.printf("\n| field | type | meaning |\n|---|---|---|\n")
+	var ignored []string
 	for _, name := range slices.SortedFunc(maps.Keys(s.Properties), func(a, b string) int { return place(a) - place(b) }) {
 		field, required := s.Properties[name], ""
 		if slices.Contains(s.Required, name) {
 			required = ", *required*"
 		}
 		meaning := field.Value.Description
+		if meaning == ignoredField {
+			ignored = append(ignored, "`"+name+"`")
+			continue
+		}
 		if name == "what" { // its description is a long list of values
 			meaning = "What happened; see [History](../reference/http-api.md#history)."
 		} else if field.Ref != "" && !field.Value.Type.Includes("string") {
@@ -222,6 +230,9 @@ func (p *callsPage) writeFields(s *openapi3.Schema, source []byte) {
 			meaning = strings.TrimSuffix(meaning, ".") + "."
 		}
 		p.printf("| `%s`%s | %s | %s |\n", name, required, p.typeOf(field), meaning)
+	}
+	if len(ignored) > 0 {
+		p.printf("\ngrantd ignores these read-only fields, so that you can send back the answer of a GET: %s.\n", strings.Join(ignored, ", "))
 	}
 }
 
