@@ -11,6 +11,7 @@ import (
 	"github.com/grantd/grantd/actors/schedule"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/panics"
 )
 
 // account is the actor of one account. Its fields are touched by its own
@@ -85,6 +86,7 @@ func (a *account) integration() *integration.Integration { return a.sys.integrat
 // callers that wait for a refresh that the panic ended, with an error. Then it reads the
 // record anew.
 func (a *account) Receive(ctx actor.Context) {
+	defer panics.Watch()
 	switch ctx.Message().(type) {
 	case *actor.Started, *actor.Stopping, *actor.Restarting:
 		return
@@ -101,6 +103,7 @@ func (a *account) Receive(ctx actor.Context) {
 	}
 	defer func() {
 		if p := recover(); p != nil {
+			panics.Recovered(p)
 			a.sys.log.Error("account actor panicked", "account", a.ref.String(), "stack", string(debug.Stack()))
 			a.sys.counters.Panics.Add(1)
 			a.loaded = false

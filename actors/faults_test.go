@@ -13,6 +13,7 @@ import (
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/cluster/ring"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/panics"
 )
 
 // isClaim tells the commit that begins a refresh.
@@ -552,7 +553,7 @@ func panicOnce(f *faults, fits func(model.Change) bool) {
 	f.set(func(f *faults) {
 		f.commit = func(c model.Change, do func() (uint64, error)) (uint64, error) {
 			if fits(c) {
-				once.Do(func() { panic("spoilt") })
+				once.Do(func() { panic(panics.Expected("spoilt")) })
 			}
 			return do()
 		}

@@ -210,8 +210,5 @@ func TestARefusalThatComesAfterItsClaimHasEndedChangesNothing(t *testing.T) {
 		release <- refusal(model.Terminal, "invalid_grant", 400)
 		synctest.Wait()
 		r.wantState(model.StateDisconnected, ref)
-		if n := r.system.Counters().Panics.Load(); n > 0 {
-			t.Errorf("%d panics", n)
-		}
 	})
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/grantd/grantd/actors"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/panics"
 )
 
 // serves reports an account that hands out no token within a minute: its actor, or
@@ -42,7 +43,7 @@ func TestPanicAfterTheCallerHasGoneBlocksNothing(t *testing.T) {
 func TestPanicWhileAnAnswerIsSalvagedStopsNoOtherRefresh(t *testing.T) {
 	crashAt(t, actors.PointSettling, func(t *testing.T, r *rig, ref model.Ref) {
 		r.faults.set(func(f *faults) {
-			f.commit = func(model.Change, func() (uint64, error)) (uint64, error) { panic("spoilt") }
+			f.commit = func(model.Change, func() (uint64, error)) (uint64, error) { panic(panics.Expected("spoilt")) }
 		})
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()

@@ -7,6 +7,7 @@ import (
 
 	"github.com/grantd/grantd/actors/narrow"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/panics"
 )
 
 // shardActor is the parent of one shard's account actors. All messages to them pass through
@@ -46,6 +47,7 @@ func newShardActor(s *shard) *shardActor {
 
 // Receive implements actor.Actor.
 func (s *shardActor) Receive(ctx actor.Context) {
+	defer panics.Watch()
 	switch m := ctx.Message().(type) {
 	case *message:
 		s.route(ctx, m)

@@ -58,9 +58,6 @@ func TestAnswerThatWasStoredThoughTheWriteLookedUncertainIsTaken(t *testing.T) {
 		time.Sleep(time.Minute)
 		p.links.Delete("n1>n2")
 		time.Sleep(time.Minute) // n1 hears that it may forget the answer
-		if n := p.owner().Counters().Panics.Load(); n != 0 {
-			t.Errorf("%d panics", n)
-		}
 		if a := p.get(ref); a.Credential.Generation != 2 || a.Claim != nil {
 			t.Errorf("generation %d, claim %+v", a.Credential.Generation, a.Claim)
 		}

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/grantd/grantd/internal/panics/httppanics"
 )
 
 // endlessLimit ends even an endless body, to protect a client that has no limit.
@@ -99,7 +101,7 @@ func (p *Provider) Serve(ctx context.Context, ln net.Listener) error {
 	defer cancel()
 	var conns sync.WaitGroup // incremented in the accept loop, decremented when a connection's goroutine ends
 	srv := &http.Server{
-		Handler: p.handler(stop.Done()),
+		Handler: httppanics.Watch(p.handler(stop.Done())),
 		ConnState: func(_ net.Conn, state http.ConnState) {
 			switch state {
 			case http.StateNew:

@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/oauth2"
 
+	"github.com/grantd/grantd/internal/panics/httppanics"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -92,7 +93,7 @@ func Run(ctx context.Context, c Config, stdin io.Reader, stdout io.Writer) error
 //	PUT /grants           adds a list of grants. Processes with a common store need it once
 //	GET /token/{account}  returns an access token
 func serve(ctx context.Context, k keeper, ln net.Listener) (err error) {
-	srv := &http.Server{Handler: handler(k), ReadHeaderTimeout: refreshTimeout}
+	srv := &http.Server{Handler: httppanics.Watch(handler(k)), ReadHeaderTimeout: refreshTimeout}
 	ended := make(chan error, 1)
 	go func() { ended <- srv.Serve(ln) }()
 	select {

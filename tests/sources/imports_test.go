@@ -55,7 +55,8 @@ var wholeNode = []string{ours("internal/node")}
 // importRules are in order of dependency: a row may import only earlier rows.
 var importRules = []importRule{
 	{folder: "internal/input/clean", ours: []string{}, never: []string{"net/http"}},
-	{folder: "wire", ours: []string{"internal/input/clean"}},
+	{folder: "internal/panics", ours: []string{}},
+	{folder: "wire", ours: []string{"internal/panics", "internal/input/clean"}},
 	{folder: "internal/model", ours: []string{}},
 	{folder: "internal/model/modeltest", ours: []string{"internal/model"}},
 	{folder: "internal/verdict", ours: []string{"internal/model"}},
@@ -174,10 +175,10 @@ var importRules = []importRule{
 	{folder: "internal/web/duplex", ours: []string{}},
 	{folder: "internal/web/forwarding", ours: []string{}},
 	{folder: "internal/web/linger", ours: []string{}},
-	{folder: "internal/cli/localproxy", ours: []string{"internal/web/duplex", "internal/web/linger", "internal/input/baseurl", "wire", "internal/proxy/githttp", "client"}},
+	{folder: "internal/cli/localproxy", ours: []string{"internal/panics", "internal/web/duplex", "internal/web/linger", "internal/input/baseurl", "wire", "internal/proxy/githttp", "client"}},
 	{folder: "internal/web/connectpage", ours: []string{"internal/model", "internal/integration", "internal/registry", "internal/connect", "internal/connect/install"}},
 	{folder: "internal/web/signin", ours: []string{"wire", "internal/outgoing", "internal/model", "internal/registry/access"}},
-	{folder: "internal/web/dashboard", ours: []string{"internal/web/signin", "wire", "internal/display/waittext", "internal/display/profiletext", "internal/display/providersearch", "internal/time/retry", "internal/model", "internal/monitoring/health", "internal/registry/access", "internal/input/clean", "internal/input/textfile", "client"}},
+	{folder: "internal/web/dashboard", ours: []string{"internal/panics", "internal/web/signin", "wire", "internal/display/waittext", "internal/display/profiletext", "internal/display/providersearch", "internal/time/retry", "internal/model", "internal/monitoring/health", "internal/registry/access", "internal/input/clean", "internal/input/textfile", "client"}},
 	{folder: "internal/web/httpapi", never: []string{ours("storage"), raft, tink}},
 	{folder: "internal/web/httpapi/apitest"},
 	{folder: "internal/config", ours: []string{"internal/model", "internal/outgoing", "internal/input/clean", "internal/input/nearest", "internal/time/duration", "internal/input/textfile"}},
@@ -186,7 +187,7 @@ var importRules = []importRule{
 	{folder: "internal/node/storedforms", ours: []string{"internal/model/feature", "internal/registry", "internal/connect", "internal/connect/install"}},
 	{folder: "internal/node"},
 	{folder: "bench/fill"},
-	{folder: "bench", ours: []string{"wire", "internal/model", "internal/catalog", "client", "bench/fill"}},
+	{folder: "bench", ours: []string{"internal/panics", "wire", "internal/model", "internal/catalog", "client", "bench/fill"}},
 	{folder: "internal/devcontrols", ours: []string{"wire", "internal/model", "internal/catalog", "internal/input/strictjson", "internal/time/duration", "internal/web/duplex", "client", "bench/strict"}},
 	// The parser and what commands share import no group of commands.
 	{folder: "internal/cli/command/envvar", ours: []string{}},

@@ -15,6 +15,7 @@ import (
 	"go.uber.org/goleak"
 	"google.golang.org/grpc/test/bufconn"
 
+	"github.com/grantd/grantd/internal/panics"
 	"github.com/grantd/grantd/wire/exchange"
 	"github.com/grantd/grantd/wire/rpcpb"
 )
@@ -408,7 +409,7 @@ func TestFailuresOfHandlersDoNotEndTheStream(t *testing.T) {
 		r := newRig(t, exchange.ServerConfig{Handle: func(ctx context.Context, req *rpcpb.Request) *rpcpb.Response {
 			switch req.GetFate().GetAttempt() {
 			case "panic":
-				panic("a secret")
+				panic(panics.Expected("a secret"))
 			case "large":
 				return &rpcpb.Response{Kind: &rpcpb.Response_Fate{Fate: &rpcpb.Fate{Entry: make([]byte, exchange.MaxMessage)}}}
 			}

@@ -2,11 +2,9 @@ package exchange
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"log/slog"
 	"net"
-	"runtime"
 	"runtime/debug"
 	"sync"
 	"sync/atomic"
@@ -18,6 +16,7 @@ import (
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/grantd/grantd/internal/panics"
 	"github.com/grantd/grantd/wire/deadline"
 	"github.com/grantd/grantd/wire/rpcpb"
 )
@@ -387,19 +386,15 @@ func (x *session) finished(id uint64) {
 	}
 }
 
-// handle answers a request, also if its handler panics. A panic's value may hold
-// secrets, so only errors of the runtime are logged.
+// handle answers a request, also if its handler panics.
 func (s *Server) handle(ctx context.Context, req *rpcpb.Request) (m *rpcpb.Response) {
 	defer func() {
 		v := recover()
 		if v == nil {
 			return
 		}
-		what := fmt.Sprintf("panic with a %T", v)
-		if re, ok := v.(runtime.Error); ok {
-			what = re.Error()
-		}
-		s.cfg.Logger.Error("handler of the actor RPC panicked", "panic", what, "stack", string(debug.Stack()))
+		panics.Recovered(v)
+		s.cfg.Logger.Error("handler of the actor RPC panicked", "panic", panics.Describe(v), "stack", string(debug.Stack()))
 		m = ErrorOf(rpcpb.Code_CODE_INTERNAL, "the request failed; the node's log has the reason")
 	}()
 	m = s.cfg.Handle(ctx, req)

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/panics/httppanics"
 	"github.com/grantd/grantd/internal/web/duplex"
 	"github.com/grantd/grantd/internal/web/linger"
 	"github.com/grantd/grantd/wire"
@@ -105,7 +106,7 @@ func (p *Proxy) start() (err error) {
 // newServer returns a server whose requests end with the proxy.
 func (p *Proxy) newServer(h http.Handler) *http.Server {
 	return &http.Server{
-		Handler: h, ReadHeaderTimeout: headerTimeout, ErrorLog: log.New(io.Discard, "", 0),
+		Handler: httppanics.Watch(h), ReadHeaderTimeout: headerTimeout, ErrorLog: log.New(io.Discard, "", 0),
 		BaseContext: func(net.Listener) context.Context { return p.ctx },
 		ConnState:   linger.NoteState,
 	}

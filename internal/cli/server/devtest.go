@@ -21,6 +21,7 @@ import (
 	"github.com/grantd/grantd/internal/config"
 	"github.com/grantd/grantd/internal/devcontrols"
 	"github.com/grantd/grantd/internal/input/clean"
+	"github.com/grantd/grantd/internal/panics/httppanics"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -167,7 +168,7 @@ func testNodeConfig(in *command.Input, o devFlags, dir, publicURL string) (confi
 
 // serveUntilClosed serves on ln until the returned server is closed, and then sends the reason to ended.
 func serveUntilClosed(ln net.Listener, h http.Handler, logger *slog.Logger, ended chan<- error) *http.Server {
-	s := &http.Server{Handler: h, ReadHeaderTimeout: time.Minute, ErrorLog: slog.NewLogLogger(logger.Handler(), slog.LevelWarn)}
+	s := &http.Server{Handler: httppanics.Watch(h), ReadHeaderTimeout: time.Minute, ErrorLog: slog.NewLogLogger(logger.Handler(), slog.LevelWarn)}
 	go func() { ended <- s.Serve(ln) }()
 	return s
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/panics"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/internal/web/dashboard/batch"
 	"github.com/grantd/grantd/internal/web/signin"
@@ -164,6 +165,7 @@ func (d *Dashboard) Knows(r *http.Request) bool {
 
 // ServeHTTP answers a request below /ui/.
 func (d *Dashboard) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	defer panics.Watch(http.ErrAbortHandler) // Tests serve it without the API around it.
 	if !d.Knows(r) {
 		d.problemPage(w, r, http.StatusNotFound, "There is no such page")
 		return

@@ -11,6 +11,7 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/input/clean"
+	"github.com/grantd/grantd/internal/panics"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/wire"
 )
@@ -112,6 +113,7 @@ type inProcess struct{ v *visit }
 func (t inProcess) RoundTrip(r *http.Request) (res *http.Response, err error) {
 	defer func() {
 		if v := recover(); v != nil { // the API closes a connection so
+			panics.Recovered(v, http.ErrAbortHandler)
 			res, err = nil, errors.New("the request was broken off")
 		}
 	}()

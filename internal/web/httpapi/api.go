@@ -11,6 +11,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/grantd/grantd/internal/connect/offers"
+	"github.com/grantd/grantd/internal/panics/httppanics"
 	"github.com/grantd/grantd/internal/web/dashboard"
 )
 
@@ -81,7 +82,7 @@ func Server(h http.Handler) *http.Server {
 	protocols.SetHTTP2(true)
 	protocols.SetUnencryptedHTTP2(true)
 	return &http.Server{
-		Handler:           h,
+		Handler:           httppanics.Watch(h),
 		Protocols:         &protocols,
 		ReadHeaderTimeout: 5 * time.Second,
 		ReadTimeout:       time.Minute,

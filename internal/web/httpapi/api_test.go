@@ -20,6 +20,7 @@ import (
 
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/panics"
 	"github.com/grantd/grantd/internal/web/httpapi"
 	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 	"github.com/grantd/grantd/wire"
@@ -303,7 +304,7 @@ func TestSealKeysAreListedAndRotated(t *testing.T) {
 func TestPanicIsAnsweredWithoutItsValue(t *testing.T) {
 	for name, v := range map[string]any{"a secret": apitest.Canary, "an error": error(apitest.ErrSomething), "the runtime's": &struct{}{}} {
 		w := apitest.NewWorld(t)
-		w.Panics = v
+		w.Panics = panics.Expected(v)
 		rec := w.Call("GET", "/v1/cluster", apitest.AdminKey, "")
 		if rec.Code != 500 || codeOf(t, rec.Body.String()) != "internal" {
 			t.Errorf("%s: %d %s", name, rec.Code, rec.Body)

@@ -23,6 +23,7 @@ import (
 	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/oauth"
+	"github.com/grantd/grantd/internal/panics"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -233,6 +234,7 @@ func (m *manyImports) queue(l *importLine) (before []*importLine) {
 // recovered refuses a line whose import panicked. The other lines go on.
 func (m *manyImports) recovered(l *importLine) {
 	if v := recover(); v != nil {
+		panics.Recovered(v)
 		m.req.a.log.Error("import of a line panicked", slog.String("panic", fmt.Sprintf("%T", v)), slog.String("stack", string(debug.Stack())))
 		l.refuse(&problem{kind: kindInternal, detail: detailInternal})
 	}

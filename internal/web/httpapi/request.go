@@ -6,7 +6,6 @@ import (
 	"log/slog"
 	"net/http"
 	"net/url"
-	"runtime"
 	"runtime/debug"
 	"strconv"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/panics"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/wire"
 )
@@ -181,18 +181,14 @@ func (req *request) record(elapsed time.Duration) {
 }
 
 // panicked logs a panic and answers it if possible. Otherwise it reports that the
-// connection must be closed. The value of a panic could hold a secret, so the log has only
-// what the runtime says.
+// connection must be closed.
 func (req *request) panicked(v any) (abort bool) {
 	if v == http.ErrAbortHandler {
 		return true
 	}
-	what := fmt.Sprintf("panic with a %T", v)
-	if re, ok := v.(runtime.Error); ok {
-		what = re.Error()
-	}
+	panics.Recovered(v)
 	req.a.log.ErrorContext(&req.ctx, "handler panicked",
-		req.attrs(slog.String("panic", what), slog.String("stack", string(debug.Stack())))...)
+		req.attrs(slog.String("panic", panics.Describe(v)), slog.String("stack", string(debug.Stack())))...)
 	if req.status != 0 {
 		return true
 	}

@@ -24,9 +24,10 @@ var binaries sync.Map
 
 // Binary returns the path of a program of this checkout, such as "./scripts/certs", built with
 // further flags of go build. All suites share the file in bin/tests, so tests must not change or remove it.
-// The cached result of the running test depends on the program's sources.
+// The cached result of the running test depends on the program's sources. The test fails if the program recovers a panic.
 func Binary(t testing.TB, pkg string, flags ...string) string {
 	t.Helper()
+	failOnPanic(t)
 	once, _ := binaries.LoadOrStore(fmt.Sprint(pkg, flags), sync.OnceValues(func() (string, error) { return link(pkg, flags) }))
 	path, err := once.(func() (string, error))()
 	if err != nil {
