@@ -87,7 +87,7 @@ func TestCallsSucceedBesideASickNode(t *testing.T) {
 	t.Logf("\n%s", strings.Join(rows, "\n"))
 }
 
-// watchSickness calls through all fronts at once, and returns a row of the table in docs/decide/reliability.md.
+// watchSickness calls through all fronts at once, and returns figures for the table in docs/decide/reliability.md.
 func watchSickness(t *testing.T, s sickness) string {
 	c := newCluster(t, process.Seed(t, envSeed), false)
 	victim := c.nodes[len(c.nodes)-1]
