@@ -67,8 +67,8 @@ func (core *Core) startConnect(ctx context.Context, c CoreConfig) {
 	core.background.Go(func() { core.Usage.Run(ctx) })
 	core.background.Go(func() { core.Registry.KeyUses.RecordKeyUse(ctx) })
 	core.startRotation(ctx, c)
-	core.batches = batch.New(core.Member.KV(), core.Member.WriteThrough(), c.Logger)
-	core.background.Go(func() { core.batches.Run(ctx, core.Member.LeadsMeta) })
+	core.Batches = batch.New(core.Member.KV(), core.Member.WriteThrough(), c.Logger)
+	core.background.Go(func() { core.Batches.Run(ctx, core.Member.LeadsMeta) })
 	core.background.Go(func() { core.pruneAudit(ctx) })
 }
 

@@ -44,7 +44,7 @@ func (c copies) Revoking(ctx context.Context, subjects []erasure.Subject) ([]int
 // Erase implements offboarding.Copies. The groups come last, because their requests for a purge cover only earlier writes.
 func (c copies) Erase(ctx context.Context, subjects []erasure.Subject) (e jobs.Erasure, err error) {
 	core, erased, complete := c.core, erasure.NewSet(subjects...), c.Erasable()
-	err = errors.Join(core.Connect.EraseLinks(ctx, erased), core.batches.Erase(ctx, erased))
+	err = errors.Join(core.Connect.EraseLinks(ctx, erased), core.Batches.Erase(ctx, erased))
 	var tenants []string
 	for _, s := range subjects {
 		tenants = append(tenants, s.Tenant)

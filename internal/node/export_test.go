@@ -124,4 +124,4 @@ func DamageAuditHead(ctx context.Context, core *Core, group uint16) error {
 }
 
 // Batches returns the dashboard's batches of a core.
-func Batches(core *Core) *batch.Runner { return core.batches }
+func Batches(core *Core) *batch.Runner { return core.Batches }

@@ -150,11 +150,9 @@ func (n *Node) start(ctx context.Context, o Options) error {
 		return err
 	}
 	n.configureSignIn(o.Config)
-	n.proxy = proxy.New(proxy.Config{
-		Accounts: core.Accounts(), Integrations: core.Registry.Integrations, Grants: core.grants, Profiles: core.Registry.Profiles,
-		Outgoing: n.outgoing, Limits: proxyLimits(o.Config.Proxy), Outages: &core.outages,
-		OnResponse: core.metrics.Answered, OnAreaUsed: core.Usage.Note, OnCredentialAccepted: core.Actors.NoteUse, OnUnreachable: core.noteUnreachable,
-	})
+	proxyConfig := core.proxyConfig()
+	proxyConfig.Outgoing, proxyConfig.Limits = n.outgoing, proxyLimits(o.Config.Proxy)
+	n.proxy = proxy.New(proxyConfig)
 	n.gateway = core.newGateway(n.proxy, o.Version)
 	n.scheduleBackups(store, o.Config.Backup)
 	o.Logger.Info("outgoing connections", "route", n.outgoing.Proxy.String())
@@ -241,6 +239,15 @@ func transport(o outgoing.Options, concurrency int) *outgoing.Transport {
 	return outgoing.NewTransport(o)
 }
 
+// proxyConfig connects a proxy to the parts of the core.
+func (core *Core) proxyConfig() proxy.Config {
+	return proxy.Config{
+		Accounts: core.Accounts(), Integrations: core.Registry.Integrations, Grants: core.grants, Profiles: core.Registry.Profiles,
+		Outages:    &core.outages,
+		OnResponse: core.metrics.Answered, OnAreaUsed: core.Usage.Note, OnCredentialAccepted: core.Actors.NoteUse, OnUnreachable: core.noteUnreachable,
+	}
+}
+
 func proxyLimits(c config.Proxy) proxy.Limits {
 	return proxy.Limits{Requests: c.MaxRequests, Bytes: int64(c.MaxBytes), AnswerTimeout: c.AnswerTimeout}
 }
@@ -256,6 +263,15 @@ func policy(r config.Refresh) actors.Policy {
 	}
 }
 
+// Handler returns the HTTP API of a core that runs without a listener, as in a simulation. Its proxy sends requests
+// through apis. It has no MCP gateway, and forwards no HTTP requests to other nodes.
+func (core *Core) Handler(apis http.RoundTripper) http.Handler {
+	proxyConfig := core.proxyConfig()
+	proxyConfig.Transport = apis
+	n := &Node{core: core, proxy: proxy.New(proxyConfig)}
+	return n.api(Options{Logger: core.log})
+}
+
 func (n *Node) api(o Options) http.Handler {
 	proxies, _ := o.Config.HTTP.Proxies() // the configuration is valid
 	reg := metrics.New(o.Version)
@@ -266,7 +282,7 @@ func (n *Node) api(o Options) http.Handler {
 		Require:             n.core.Member.Gate().Require,
 		Proxy:               n.proxy, Gateway: n.gateway, Accounts: n.core.callersAccounts(), Cursors: n.core.cursors(), Registry: n.core.Registry, KeysCurrent: n.core.Member.Current, CatchUp: n.core.Member.CatchUp, Rates: n.core.rates, Grants: n.core.grants, MCP: n.core.mcp,
 		Events: n.core.Feed, Connect: n.core.Connect, Deliveries: n.core.Deliveries, DeliveryIDs: n.core.deliveryIDs(), Health: healthCluster{n.core}.facts, Cluster: n.cluster, RemoveNode: n.removeNode, SetDrained: n.setDrained, Forwarder: n.forwarder, Quiet: n.core.Quiet, TakeOver: n.core.Fencing.TakeOver, LastTakeover: n.core.Fencing.LastTakeover, SealKeys: n.sealKeys, RotateSealKeys: n.rotateSealKeys, Rewrap: n.rewrap,
-		Installs: n.core.installs(), Offboarding: n.core.Offboarding, Batches: n.core.batches, Exchange: n.core.Exchange, HasNodeBefore13: n.core.hasNodeBefore13,
+		Installs: n.core.installs(), Offboarding: n.core.Offboarding, Batches: n.core.Batches, Exchange: n.core.Exchange, HasNodeBefore13: n.core.hasNodeBefore13,
 		Audit: n.core.AuditLog(), Proxies: proxies, SignIn: &n.signIn, ExchangeFor: n.core.ledger.ExchangeFor,
 		Backup: n.backup, Export: n.core.Export, CheckIntegration: n.core.CheckIntegration,
 		Metrics: promhttp.HandlerFor(reg, promhttp.HandlerOpts{}), Ready: n.ready,

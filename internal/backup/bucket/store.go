@@ -45,6 +45,8 @@ type Config struct {
 	Region   string
 	// Credentials is a file in the format of AWS's tools. It may be replaced at any time.
 	Credentials string
+	// HTTP sends the requests to the service. If it is nil, the store has its own client.
+	HTTP aws.HTTPClient
 }
 
 // Store is a place for backups. Its methods may be called concurrently.
@@ -93,6 +95,9 @@ func Open(ctx context.Context, c Config) (*Store, error) {
 	client := s3.NewFromConfig(loaded, func(o *s3.Options) {
 		if c.Endpoint != "" {
 			o.BaseEndpoint = &c.Endpoint
+		}
+		if c.HTTP != nil {
+			o.HTTPClient = c.HTTP
 		}
 		o.UsePathStyle = o.BaseEndpoint != nil // other services rarely have a host name for each bucket
 		o.HTTPSignerV4 = signer{o.HTTPSignerV4}

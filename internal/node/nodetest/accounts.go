@@ -2,11 +2,10 @@ package nodetest
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"time"
 
-	"github.com/grantd/grantd/internal/integration"
+	"github.com/grantd/grantd/cluster/ring"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -16,29 +15,12 @@ const Tenant = "acme"
 // Ref names an account.
 func Ref(i int) model.Ref { return model.Ref{Tenant: Tenant, ID: fmt.Sprintf("a%03d", i)} }
 
-// Spec is the integration that [Cluster.Import] uses, as an operator would write it.
-func Spec() integration.Spec {
-	text := func(s string) json.RawMessage { b, _ := json.Marshal(s); return b }
-	return integration.Spec{Provider: "custom", ClientID: "demo-basic", Overrides: map[string]json.RawMessage{
-		"token_url": text("https://idp.test/token"), "revocation_url": text("https://idp.test/revoke"), "refresh_rotation": text("rotating"),
-	}}
-}
-
-// Integration is the id of [Spec].
-const Integration = "demo"
-
-// PutIntegration makes the integration at a node.
-func (c *Cluster) PutIntegration(ctx context.Context, at string) error {
-	_, _, err := c.Core(at).Registry.Integrations.PutIntegration(ctx, Integration, Spec(), model.NewSecret("demo-basic-secret"))
-	return err
-}
-
 // Grant returns an import for an account, with a new grant.
 func (c *Cluster) Grant(ref model.Ref) model.Import {
-	c.t.Helper()
+	c.T.Helper()
 	tok, err := c.Provider.NewGrant("demo-basic", ref.ID, nil)
 	if err != nil {
-		c.t.Fatal(err)
+		c.T.Fatal(err)
 	}
 	return model.Import{
 		Ref: ref, Integration: Integration, Credential: model.OAuthGrant{AccessToken: tok.AccessToken, RefreshToken: tok.RefreshToken},
@@ -54,21 +36,41 @@ func (c *Cluster) Import(ctx context.Context, at string, ref model.Ref) error {
 
 // Fill makes an integration and accounts 0 to n-1.
 func (c *Cluster) Fill(ctx context.Context, at string, n int) {
-	c.t.Helper()
+	c.T.Helper()
 	if err := c.PutIntegration(ctx, at); err != nil {
-		c.t.Fatal(err)
+		c.T.Fatal(err)
 	}
 	for i := range n {
 		if err := c.Import(ctx, at, Ref(i)); err != nil {
-			c.t.Fatalf("import %d: %v", i, err)
+			c.T.Fatalf("import %d: %v", i, err)
 		}
 	}
 }
 
 // Judge fails the test if the provider has seen a violation.
 func (c *Cluster) Judge() {
-	c.t.Helper()
+	c.T.Helper()
 	for _, v := range c.Provider.Judge() {
-		c.t.Errorf("the provider complains: %+v", v)
+		c.T.Errorf("the provider complains: %+v", v)
 	}
+}
+
+// History returns the newest hundred lines of an account's history.
+func (c *Cluster) History(ref model.Ref) model.History {
+	c.T.Helper()
+	h, err := c.Core("n1").Accounts().History(c.T.Context(), ref, 0, 100)
+	c.Must(err)
+	return h
+}
+
+// Stored returns the record of an account as the replica of a node has it.
+func (c *Cluster) Stored(at string, ref model.Ref) (model.Account, error) {
+	a, _, err := c.Core(at).Member.Host().Group(ring.ShardOf(ref, c.o.Shards)).State().Account(ref)
+	return a, err
+}
+
+// AwaitRevoked returns when a grant has been revoked at the strict provider.
+func (c *Cluster) AwaitRevoked(grant string) {
+	c.T.Helper()
+	c.Await(time.Hour, "the revocation of grant "+grant, func() bool { return !c.Provider.GrantAlive(grant) })
 }

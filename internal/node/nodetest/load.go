@@ -39,7 +39,7 @@ func (c *Cluster) Load(n int) *Load {
 	for i := range n {
 		l.all.Go(func() { l.call(ctx, i) })
 	}
-	c.t.Cleanup(func() { l.stop(); l.all.Wait() })
+	c.T.Cleanup(func() { l.stop(); l.all.Wait() })
 	return l
 }
 
@@ -100,7 +100,7 @@ func (l *Load) note(at string, turn int, ref model.Ref, took time.Duration, err 
 	defer l.mu.Unlock()
 	l.done++
 	if took > time.Second {
-		l.c.t.Logf("request %d for %s through %s took %v: %v", turn%4, ref, at, took, err)
+		l.c.T.Logf("request %d for %s through %s took %v: %v", turn%4, ref, at, took, err)
 	}
 	l.slow = max(l.slow, took)
 	if err != nil && len(l.errs) < 20 {
