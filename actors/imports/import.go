@@ -289,13 +289,16 @@ func (im *Import) tell(repeated bool) {
 	if len(im.Events) == 0 && im.reassigns() { // Clients need an event to drop the earlier person's token.
 		im.Event(model.EventReassigned)
 	}
+	if len(im.Events) == 0 && im.bringsUnidentifiedGrant() {
+		im.reportUnverified()
+	}
 	if im.Rec.Handover.Observed && !im.After.Handover.Observed {
 		im.Line(model.WhatAdopted, "", "the person authorised grantd, which refreshes the new grant")
 		im.Event(model.EventAdopted)
 	}
 }
 
-// reportUnverified gives the events of a consent their reason. A reconnect of an active account has none otherwise.
+// reportUnverified gives the events of a new grant their reason. An account that was active has no event otherwise.
 func (im *Import) reportUnverified() {
 	if len(im.Events) == 0 {
 		im.Event(model.EventUnverified)

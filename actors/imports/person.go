@@ -68,6 +68,19 @@ func (im *Import) reassigns() bool {
 	return result == otherPerson || mayBeOther && result != samePerson
 }
 
+// bringsUnidentifiedGrant reports whether imported tokens, which may be anybody's, have replaced the account's grant. A
+// lookup names their person only later or never, so clients cannot wait for it. Tokens that another system renews arrive
+// all the time, and do not count.
+func (im *Import) bringsUnidentifiedGrant() bool {
+	after := &im.After
+	if !im.continuesConnection() || after.Kind != model.KindOAuth2 {
+		return false
+	}
+	isNextAccessToken := !after.HasRefreshToken() && !after.Credential.ExpiresAt.IsZero()
+	isRenewedElsewhere := after.Handover.Observed || isNextAccessToken
+	return !isRenewedElsewhere && !im.keepsCredentialOwner() && im.people().result() != samePerson
+}
+
 // checkPerson refuses another person's credentials. If the provider fails to name the person, the account's grant is
 // not replaced (I9), unless the account was disconnected.
 func (im *Import) checkPerson() error {
