@@ -30,7 +30,7 @@ type caseStep struct {
 	Save   map[string]string
 	Times  int
 
-	Method, Path, URL, ID              string
+	Method, Path, URL, ID, Type        string
 	Account, Tenant, Integration, User string
 	Body                               json.RawMessage
 	BodyHex                            string `json:"body_hex"`
@@ -175,6 +175,8 @@ func (r *caseRun) do(s *caseStep) (any, error) {
 			return nil, errors.New("the follower has ended")
 		}
 		return map[string]string{"account": c.Account, "state": c.State, "reason": c.Reason}, nil
+	case "event":
+		return nil, r.awaitEvent(s)
 	case "verify_webhook":
 		v := client.WebhookVerifier{Secrets: s.Secrets, Now: func() time.Time { return time.Unix(s.Now, 0) }}
 		return v.Verify([]byte(s.text()), headerOf(s.Headers))
@@ -267,6 +269,16 @@ func (r *caseRun) follow(s *caseStep) {
 			return nil
 		})
 	})
+}
+
+func (r *caseRun) awaitEvent(s *caseStep) error {
+	arrived := errors.New("the event has arrived")
+	filter := client.EventFilter{After: client.EventsFromStart, Account: s.Account, Types: []string{s.Type}}
+	err := r.grants.Watch(r.ctx, filter, func(client.Event) error { return arrived })
+	if !errors.Is(err, arrived) {
+		return fmt.Errorf("the stream has ended without the event: %w", err)
+	}
+	return nil
 }
 
 func (r *caseRun) checkPrinting(s *caseStep) error {

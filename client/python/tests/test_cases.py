@@ -203,6 +203,13 @@ class Runner:
     def do_next(self):
         return finish(asyncio.wait_for(anext(self.feed), DEADLINE))
 
+    def do_event(self, account, **step):
+        feed = self.client.events(after="start", account=account, types=[step["type"]])
+        try:
+            assert finish(asyncio.wait_for(anext(feed), DEADLINE)).type == step["type"]
+        finally:
+            feed.close()
+
     def do_verify_webhook(self, body, headers, secrets, now):
         return verify_webhook(body, headers, secrets, now=now)
 

@@ -38,6 +38,7 @@ interface Step {
   stream?: boolean
   tenant?: string
   timeout?: number
+  type: 'integrated_account:reassigned' | 'integrated_account:unverified'
   url: string
   user?: string
   way: 'token' | 'direct' | 'proxy'
@@ -109,6 +110,11 @@ class Run {
       this.#follower = this.#grantd.follow({ tenant, integration }, { signal: this.#stop.signal })
     },
     next: async () => (await this.#follower?.next())?.value,
+    event: async ({ account, type }) => {
+      const events = this.#grantd.events({ after: 'start', account, types: [type] }, { signal: this.#stop.signal })
+      assert.equal((await events.next()).value?.type, type)
+      await events.return()
+    },
     verify_webhook: ({ body = '', headers = {}, secrets, now }) => verifyWebhook(body, headers, secrets, { now: new Date(now * 1000) }),
     verify_provider_webhook: ({ integration, body, body_hex: hex = '', headers = {}, method, url }) =>
       this.#grantd.verifyProviderWebhook(integration, { body: body ?? Buffer.from(hex, 'hex'), headers, method, url }),
