@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/grantd/grantd/actors/schedule"
 	"github.com/grantd/grantd/internal/catalog/profilerules"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
@@ -150,12 +151,27 @@ func (s *Service) withSameClient(in *integration.Integration) []*integration.Int
 }
 
 // isShortLived reports whether an account has a token that expires, and nothing renews it. At a shop, that is the
-// token of one member of staff. A record from another node has no secrets, so this looks at the times.
+// token of one member of staff.
 func isShortLived(a *model.Account) bool {
 	c := &a.Credential
 	expires := !c.ExpiresAt.IsZero() && !c.ExpiryAssumed
-	isRenewed := a.Handover.Observed || a.HasRefreshToken() || !c.RefreshExpiresAt.IsZero() || !c.LastRefreshAt.IsZero()
-	isRefreshPlanned := !a.RefreshesAt().IsZero() && a.RefreshesAt().Before(c.ExpiresAt)
-	hadRefreshToken := a.State == model.StateNeedsReauth && a.Reason != model.ReasonNoRefreshToken
-	return expires && !isRenewed && !isRefreshPlanned && !hadRefreshToken
+	return expires && !a.Handover.Observed && !mayHaveRefreshToken(a)
+}
+
+// mayHaveRefreshToken reports whether an account's grant came with a refresh token. A record from another node has no
+// secrets, so its times and its state have to show that.
+func mayHaveRefreshToken(a *model.Account) bool {
+	c := &a.Credential
+	if a.HasRefreshToken() || !c.RefreshExpiresAt.IsZero() || !c.LastRefreshAt.IsZero() {
+		return true
+	}
+	if a.State == model.StateNeedsReauth {
+		return a.Reason != model.ReasonNoRefreshToken
+	}
+	if hasSecrets := len(c.AccessToken) > 0; hasSecrets {
+		return false
+	}
+	next := a.RefreshesAt()
+	isExpiryWarning := next.Equal(c.ExpiresAt.Add(-schedule.ExpiryWarningLead))
+	return !next.IsZero() && next.Before(c.ExpiresAt) && !isExpiryWarning
 }
