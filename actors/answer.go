@@ -5,6 +5,7 @@ import (
 
 	"github.com/grantd/grantd/actors/imports"
 	"github.com/grantd/grantd/actors/protocol"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -37,10 +38,23 @@ func (sh *shard) deliver(rec *model.Account, j *job, got received, ans *protocol
 		a.answered(j, ans)
 		if bringsToken && ans.IsStoredIn(a.rec) {
 			sys.lookUpAfterRefresh(a.rec, j.integration, got.grant)
+			sys.reportExchange(a.rec, j.integration)
 		}
 	}
 	sh.tell(&message{ref: rec.Ref, job: j, apply: answered, refuse: lost})
 	durable() // the actor proposes the outcome meanwhile
+}
+
+// reportExchange calls [Config.NoteExchange] if a refresh was such an exchange. An integration can ask for the token of
+// one member of a shop's staff instead, which invalidates nothing.
+func (s *System) reportExchange(rec *model.Account, in *integration.Integration) {
+	if rec.Kind != model.KindTokenExchange || s.noteExchange == nil {
+		return
+	}
+	isOfShop := in.SessionTokenType() != "" && in.OverriddenTokenParam() == ""
+	if in.ConsentEndsEarlierTokens() && isOfShop {
+		s.call(func() { s.noteExchange(s.ctx, rec) })
+	}
 }
 
 // seal puts the provider's answer into a form that may be stored. Of a failure it stores at

@@ -5,6 +5,7 @@ import (
 
 	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/connect/exchange"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/feature"
 )
@@ -34,4 +35,8 @@ func (core *Core) exchangerAt(node string) rpc.Exchanger {
 		return core.exchanger
 	}
 	return core.Member.Peers().ExchangerAt(node)
+}
+
+func (core *Core) checkImportTransfer(ctx context.Context, in *integration.Integration, what model.Import) error {
+	return exchange.CheckImportTransfer(ctx, core.intake, in, what)
 }

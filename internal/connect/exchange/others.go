@@ -6,7 +6,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/grantd/grantd/internal/catalog/pasted"
 	"github.com/grantd/grantd/internal/connect/intake"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -40,7 +42,22 @@ func (l *Leader) checkNoSecondAccount(ctx context.Context, p *plan) error {
 			return errSecondAccount
 		}
 	}
-	switch err := l.cfg.Intake.CheckTransfer(ctx, p.integration, p.into, intake.Request{}); {
+	return checkTransfer(ctx, l.cfg.Intake, p.integration, p.into)
+}
+
+// CheckImportTransfer refuses the import of a session token whose exchange would be a forbidden transfer. Every import
+// needs this check, because an account that stores such a token exchanges it by itself.
+func CheckImportTransfer(ctx context.Context, s *intake.Service, in *integration.Integration, what model.Import) error {
+	asksForShopsToken := what.Kind() == model.KindTokenExchange && in.OverriddenTokenParam() == ""
+	if !in.ForbidsTransfers() || !asksForShopsToken || what.IsObserved() {
+		return nil
+	}
+	what.Variables = pasted.CleanVariables(&in.Entry, what.Variables)
+	return checkTransfer(ctx, s, in, what)
+}
+
+func checkTransfer(ctx context.Context, s *intake.Service, in *integration.Integration, into model.Import) error {
+	switch err := s.CheckTransfer(ctx, in, into, intake.Request{}); {
 	case errors.Is(err, intake.ErrConnectedElsewhere):
 		return errConnectedElsewhere
 	case err != nil:

@@ -123,6 +123,28 @@ func (s *Service) NoteLostAnswer(ctx context.Context, in *integration.Integratio
 	return err
 }
 
+// NoteOwnExchange notifies the other accounts of a shop after an account has exchanged its stored session token for
+// the shop's token. That exchange is a refresh, so its grant does not pass [Service.Admit].
+func (s *Service) NoteOwnExchange(ctx context.Context, account *model.Account) {
+	ctx, cancel := context.WithTimeout(ctx, searchTimeout+notifyTimeout)
+	defer cancel()
+	for _, in := range s.withSameClient(s.integration(account.Integration)) {
+		var matches []Match
+		err := records.Persist(ctx, func() (err error) {
+			matches, err = s.AccountsOfShop(ctx, in, "", account.Variables)
+			return err
+		})
+		if err != nil {
+			s.cfg.Logger.Warn("accounts whose tokens an exchange has invalidated could not be looked for", "integration", in.ID, "err", err)
+		}
+		for i := range matches {
+			if m := &matches[i]; m.State == model.StateActive && m.Ref != account.Ref {
+				s.noteReplaced(ctx, &m.Account)
+			}
+		}
+	}
+}
+
 // MayHaveIssued reports whether a token request with this outcome may have made the provider issue tokens.
 func MayHaveIssued(err error) bool {
 	f, ok := errors.AsType[*model.Failure](err)

@@ -52,7 +52,7 @@ func (a *api) createAccount(req *request) error {
 	return req.json(status, req.accountOf(account))
 }
 
-// checkImport refuses imports that the key may not make.
+// checkImport refuses imports that the key may not make, or that the integration forbids.
 func (req *request) checkImport(ctx context.Context, in *model.Import) error {
 	if err := req.checkUsable(ctx, in.Ref, in.Integration); err != nil {
 		return err
@@ -61,7 +61,11 @@ func (req *request) checkImport(ctx context.Context, in *model.Import) error {
 	if !ok {
 		return notUsable()
 	}
-	return req.key.CheckImport(ctx, req.a.Accounts, in, inputs.Of(&of.Entry).GeneratesInput())
+	err := req.key.CheckImport(ctx, req.a.Accounts, in, inputs.Of(&of.Entry).GeneratesInput())
+	if err != nil || req.a.CheckTransfer == nil {
+		return err
+	}
+	return req.a.CheckTransfer(ctx, of, *in)
 }
 
 // scoped returns the error of an import without the reason that describes the existing account, if
