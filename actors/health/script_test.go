@@ -8,36 +8,29 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cockroachdb/datadriven"
-
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/tests/support/script"
 )
 
-// TestScripts plays the files in testdata. A story begins with "new", and goes on with "then". Each line is a step:
+// TestScripts plays the files in testdata. A story begins with "new". Each line is a step:
 //
 //	ask ACCOUNT [caller]   a request asks to be sent; a caller has no valid token
 //	end ACCOUNT RESULT     the request ends with one of the results below, or is "withdrawn"
 //	try ACCOUNT RESULT     both, if the request passes
 //	wait DURATION, samples ACCOUNT…, edit, schedule, report
 //
-// Circuits open after three failures. "new rotating" has refresh tokens that a copy may have spent. The output has the
-// refusals, the verdicts that differ from the provider's word, and the effects. -rewrite updates it.
+// Circuits open after three failures. "new rotating" has refresh tokens that a copy may have spent. A result has the
+// refusals, the verdicts that differ from the provider's word, and the effects.
 func TestScripts(t *testing.T) {
-	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
-		var s *story
-		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
-			if d.Cmd == "new" {
-				s = &story{now: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), rotating: d.HasArg("rotating"), requests: map[string]*Request{}}
-				s.Machine = New(usual(3).policy, &integration.Integration{ID: "crm", Version: 1, AcceptedAt: s.now}, s.now, 0.5)
-			}
-			s.out.Reset()
-			for line := range strings.Lines(d.Input) {
-				words := strings.Fields(line)
-				s.play(t, words[0], words[1:])
-			}
-			return cmp.Or(s.out.String(), "nobody waits")
-		})
+	script.Run(t, "new", func(first *script.Step) script.Player {
+		s := &story{now: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), rotating: first.Flag("rotating"), requests: map[string]*Request{}}
+		s.Machine = New(usual(3).policy, &integration.Integration{ID: "crm", Version: 1, AcceptedAt: s.now}, s.now, 0.5)
+		return func(line *script.Step) string {
+			s.out = nil
+			s.play(line, line.Word(), line.Rest())
+			return strings.Join(s.out, "; ")
+		}
 	})
 }
 
@@ -71,10 +64,10 @@ type story struct {
 	rotating bool
 	requests map[string]*Request
 	silent   *Request // its passing is not worth a line
-	out      strings.Builder
+	out      []string
 }
 
-func (s *story) say(format string, args ...any) { fmt.Fprintf(&s.out, format+"\n", args...) }
+func (s *story) say(format string, args ...any) { s.out = append(s.out, fmt.Sprintf(format, args...)) }
 
 func (s *story) sayWait(who any, why *model.Unavailable) {
 	if why == nil {
@@ -89,7 +82,7 @@ func refOf(name string) model.Ref {
 	return model.Ref{Tenant: tenant, ID: id}
 }
 
-func (s *story) play(t *testing.T, verb string, args []string) {
+func (s *story) play(line *script.Step, verb string, args []string) {
 	switch verb {
 	case "ask", "try":
 		r, caller := s.request(refOf(args[0])), slices.Contains(args, "caller")
@@ -105,7 +98,7 @@ func (s *story) play(t *testing.T, verb string, args []string) {
 		if r.queued {
 			s.say("%s queues", args[0])
 		} else if verb == "try" && r.passed {
-			s.play(t, "end", args)
+			s.play(line, "end", args)
 		}
 	case "end":
 		r := s.requests[args[0]]
@@ -114,11 +107,7 @@ func (s *story) play(t *testing.T, verb string, args []string) {
 			s.say("%s counts as %s (proven: %v)", args[0], r.Verdict.Failure.Class, !r.Verdict.Unproven)
 		}
 	case "wait":
-		d, err := time.ParseDuration(args[0])
-		if err != nil {
-			t.Fatal(err)
-		}
-		s.now = s.now.Add(d)
+		s.now = s.now.Add(line.Duration(args[0]))
 		s.step(Woken{})
 	case "samples":
 		var refs []model.Ref
@@ -137,7 +126,7 @@ func (s *story) play(t *testing.T, verb string, args []string) {
 			s.say("%s is reported for %s", p.Reason, cmp.Or(p.Tenant, "everybody"))
 		}
 	default:
-		t.Fatalf("unknown step %q", verb)
+		line.Fatalf("unknown step %q", verb)
 	}
 }
 

@@ -2,8 +2,6 @@ package refusal_test
 
 import (
 	"fmt"
-	"os"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -15,66 +13,52 @@ import (
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/tests/support/script"
 )
-
-const scriptFile = "testdata/transitions.txt"
 
 var start = time.Date(2026, 11, 24, 12, 0, 0, 0, time.UTC)
 
 // TestTransitions runs the script, whose first lines describe its format. Providers' answers go through package
 // protocol, so the test also shows that the record ends up in the state that the table names, and is stored in it.
 func TestTransitions(t *testing.T) {
-	text, err := os.ReadFile(scriptFile)
-	if err != nil {
-		t.Fatal(err)
-	}
-	var a *account
 	covered := map[int]bool{}
-	for i, line := range strings.Split(string(text), "\n") {
-		line, _, _ = strings.Cut(line, "#")
-		input, want, _ := strings.Cut(line, "=>")
-		words, place := strings.Fields(input), fmt.Sprintf("%s:%d", scriptFile, i+1)
-		if len(words) == 0 {
-			continue
-		}
-		if words[0] == "account" {
-			a = newAccount(t, words[1])
-			continue
-		}
-		at, err := time.ParseDuration(words[0])
-		if err != nil {
-			t.Fatalf("%s: %v", place, err)
-		}
-		before, kind := a.rec.Refusal, refusal.Kind(words[1])
-		d := a.apply(t, start.Add(at), kind, words[2:])
-		if got := describe(d); got != strings.Join(strings.Fields(want), " ") {
-			t.Errorf("%s: got %s", place, got)
-		}
-
-		got := a.rec.Refusal
-		rows := refusal.RowsFor(before, kind, got.State)
-		if len(rows) > 1 {
-			t.Errorf("%s: the rows %v overlap", place, rows)
-		}
-		for _, row := range rows {
-			covered[row] = true
-		}
-		named := before
-		refusal.Step(&named, refusal.Event{Kind: kind, Retryable: got.State == model.RefusalConfirmed})
-		if got.State != named.State {
-			t.Errorf("%s: the table leads to %s, and the record is %s", place, named.State, got.State)
-		}
-		read := a.rec
-		read.DecodeRefusal(a.rec.EncodeRefusal())
-		if read.Refusal != got {
-			t.Errorf("%s: %+v is read as %+v", place, got, read.Refusal)
-		}
-	}
+	script.Run(t, "account", func(s *script.Step) script.Player {
+		a := newAccount(s)
+		return func(s *script.Step) string { return a.play(s, covered) }
+	})
 	for row := range refusal.Rows {
 		if !covered[row] {
-			t.Errorf("%s has no example of row %d of the table", scriptFile, row+1)
+			t.Errorf("the script has no example of row %d of the table", row+1)
 		}
 	}
+}
+
+// play plays one line, and notes which row of the table it has covered.
+func (a *account) play(s *script.Step, covered map[int]bool) string {
+	now := start.Add(s.Duration(s.Word()))
+	kind := refusal.Kind(s.Word())
+	before := a.rec.Refusal
+	d := a.apply(s, now, kind)
+
+	got := a.rec.Refusal
+	rows := refusal.RowsFor(before, kind, got.State)
+	if len(rows) > 1 {
+		s.Errorf("the rows %v overlap", rows)
+	}
+	for _, row := range rows {
+		covered[row] = true
+	}
+	named := before
+	refusal.Step(&named, refusal.Event{Kind: kind, Retryable: got.State == model.RefusalConfirmed})
+	if got.State != named.State {
+		s.Errorf("the table leads to %s, and the record is %s", named.State, got.State)
+	}
+	read := a.rec
+	read.DecodeRefusal(a.rec.EncodeRefusal())
+	if read.Refusal != got {
+		s.Errorf("%+v is read as %+v", got, read.Refusal)
+	}
+	return describe(d)
 }
 
 type account struct {
@@ -82,11 +66,10 @@ type account struct {
 	in  integration.Integration
 }
 
-func newAccount(t *testing.T, kind string) *account {
-	t.Helper()
+func newAccount(s *script.Step) *account {
 	a := &account{rec: model.Account{State: model.StateActive}}
 	a.rec.Credential = model.SealedCredential{Generation: 1, RefreshGeneration: 1, AccessToken: model.Sealed("access")}
-	switch kind {
+	switch kind := s.Word(); kind {
 	case "grant":
 		a.rec.Kind = model.KindOAuth2
 		a.rec.Credential.RefreshToken = model.Sealed("refresh")
@@ -106,7 +89,7 @@ func newAccount(t *testing.T, kind string) *account {
 		a.in.Entry.ConnectBy = catalog.ByValues
 		a.in.Entry.FactsRequest = &catalog.FactsRequest{}
 	default:
-		t.Fatalf("unknown kind of account %q", kind)
+		s.Fatalf("unknown kind of account %q", kind)
 	}
 	return a
 }
@@ -127,19 +110,18 @@ var failures = map[refusal.Kind]*model.Failure{
 }
 
 // apply lets an event happen to the account, and returns the change.
-func (a *account) apply(t *testing.T, now time.Time, kind refusal.Kind, options []string) *protocol.Draft {
-	t.Helper()
+func (a *account) apply(s *script.Step, now time.Time, kind refusal.Kind) *protocol.Draft {
 	rec := a.rec
 	failure, isAnswer := failures[kind]
-	if slices.Contains(options, "unsent") {
+	if s.Flag("unsent") {
 		failure = &model.Failure{Class: model.Terminal, Code: model.ReasonMayBeSpent}
 	}
 	if isAnswer && rec.Renews() {
-		rec.Claim = &model.Claim{Attempt: "a", Node: "n1", Generation: rec.Credential.Generation, At: now, Uncertain: slices.Contains(options, "after-lost-answer")}
+		rec.Claim = &model.Claim{Attempt: "a", Node: "n1", Generation: rec.Credential.Generation, At: now, Uncertain: s.Flag("after-lost-answer")}
 	}
 	planner := schedule.Planner{Policy: new(policy.Policy{}.WithDefaults()), Integration: &a.in, Now: now, Draw: 0.5}
 	d := protocol.NewDraft(&rec, planner, "n1")
-	unproven := slices.Contains(options, "unproven")
+	unproven := s.Flag("unproven")
 	switch {
 	case isAnswer && rec.Renews():
 		ans := &protocol.Answer{Attempt: "a", Generation: rec.Credential.Generation + 1, At: now, Failure: failure}
@@ -178,7 +160,7 @@ func (a *account) apply(t *testing.T, now time.Time, kind refusal.Kind, options 
 		d.Step(refusal.Event{Kind: kind})
 		d.NeedsReauth(model.ReasonNoRefreshToken, "", "")
 	default:
-		t.Fatalf("unknown event %q", kind)
+		s.Fatalf("unknown event %q", kind)
 	}
 	d.Finish()
 	a.rec = d.After
@@ -203,19 +185,14 @@ func describe(d *protocol.Draft) string {
 		words = append(words, "believed")
 	}
 	if !a.Refusal.Since.IsZero() {
-		words = append(words, "since="+short(a.Refusal.Since.Sub(start)))
+		words = append(words, "since="+script.Short(a.Refusal.Since.Sub(start)))
 	}
 	if next := a.Schedule.NextRefreshAt; state != model.RefusalNone && !next.IsZero() {
-		words = append(words, "next="+short(next.Sub(d.Now)))
+		words = append(words, "next="+script.Short(next.Sub(d.Now)))
 	}
 	for _, e := range d.Events {
 		_, name, _ := strings.Cut(string(e.Type), ":")
 		words = append(words, "event="+name)
 	}
 	return strings.Join(words, " ")
-}
-
-// short writes a duration in whole seconds, without the units at its end that are zero.
-func short(d time.Duration) string {
-	return strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace(d.Truncate(time.Second).String())
 }

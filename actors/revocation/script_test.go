@@ -1,0 +1,172 @@
+package revocation
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/grantd/grantd/actors/protocol"
+	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/integration"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/tests/support/script"
+)
+
+// TestScripts plays scenarios that begin with "provider [revokes=token|grant] [rotating] [early] [no-endpoint]".
+// With "early", the entry lets grantd revoke a replaced grant while its account is connected.
+//
+//	account NAME GRANT       the account has this grant now
+//	disconnect NAME HOW      its grant is to be revoked; HOW is a model.Revoke
+//	discard NAME GRANT       nobody has confirmed this grant for the account
+//	reconnect NAME GRANT [import] [unverified]
+//	refuse NAME WHY GRANT    the account has refused this consent
+//	decide [as=HOW]          what becomes of the newest revocation
+//	given FACT               one of the facts below
+//
+// A GRANT is [person=ada] [project=] [refresh=TOKEN] [access=TOKEN] [imported=TOKEN] [integration=demo] [observed]
+// [state=active] [reason=]. Its tokens are new ones by default. reconnect and refuse return the account's other grants.
+// In a decision, "keeps tokens" means that it is deferred, and "hidden" that a tenant must not see it (I7).
+func TestScripts(t *testing.T) {
+	script.Run(t, "provider", func(s *script.Step) script.Player {
+		c := newCluster()
+		entry := &c.in.Entry
+		entry.RevocationRevokes = s.Option("revokes", "")
+		entry.RevokeReplacedGrants = s.Flag("early")
+		if s.Flag("rotating") {
+			entry.RefreshRotation = catalog.Rotating
+		}
+		if s.Flag("no-endpoint") {
+			entry.TokenURL = "https://idp.example/token"
+		}
+		return c.play
+	})
+}
+
+var facts = map[string]func(*cluster){
+	"not-leader":     func(c *cluster) { c.ownerErr = model.ErrNotOwner },
+	"shard-down":     func(c *cluster) { c.holdersErr = model.ErrNoQuorum },
+	"older-node":     func(c *cluster) { c.hasOlderNode = true },
+	"waiting-link":   func(c *cluster) { c.hasWaitingLink = true },
+	"tenant-deleted": func(c *cluster) { c.isBeingDeleted = true },
+	"removed":        func(c *cluster) { clear(c.accounts) },
+	// The revocation's integration was deleted, and the scenario's has its id now.
+	"earlier-revoked-tokens": func(c *cluster) {
+		c.past = &integration.Integration{}
+		c.past.Entry.RevocationRevokes = catalog.RevokesToken
+	},
+	"earlier-reach-unknown": func(c *cluster) { c.past = &integration.Integration{} },
+	"earlier-forgotten":     func(c *cluster) { c.past = nil },
+}
+
+var refusals = map[string]model.RefusedConsent{"other-person": model.RefusedOtherPerson, "duplicate": model.RefusedDuplicate}
+
+func (c *cluster) play(s *script.Step) string {
+	switch verb := s.Word(); verb {
+	case "account":
+		rec := c.grant(s)
+		c.accounts[rec.Ref] = rec
+	case "disconnect":
+		rec := c.accounts[model.Ref{Tenant: s.Word()}]
+		rec.Revoke = model.Revoke(s.Word())
+		c.store(protocol.ToRevoke(model.NewID(), rec, time.Now()))
+		rec.State = model.StateDisconnected
+		rec.Credential = model.SealedCredential{}
+		c.accounts[rec.Ref] = rec
+	case "discard":
+		rec := c.grant(s)
+		rec.Revoke = model.RevokeDiscarded
+		c.store(protocol.ToRevoke(model.NewID(), rec, time.Now()))
+	case "reconnect":
+		return c.reconnect(s)
+	case "refuse":
+		rec := c.grant(s)
+		if err := c.revoker.noteRefused(context.Background(), rec, script.Choice(s, refusals)); err != nil {
+			s.Fatalf("%v", err)
+		}
+		return c.otherGrants(rec.Ref)
+	case "decide":
+		return c.decide(s)
+	case "given":
+		script.Choice(s, facts)(c)
+	default:
+		s.Fatalf("unknown step %q", verb)
+	}
+	return ""
+}
+
+// grant reads NAME and GRANT.
+func (c *cluster) grant(s *script.Step) model.Account {
+	rec := model.Account{Ref: model.Ref{Tenant: s.Word()}, Kind: model.KindOAuth2, UpdatedAt: time.Now()}
+	rec.Integration = s.Option("integration", "demo")
+	rec.Provider = rec.Integration
+	rec.State = model.State(s.Option("state", "active"))
+	rec.Reason = s.Option("reason", "")
+	rec.Grant.ID = []byte(s.Option("person", "ada"))
+	rec.Grant.SecondID = []byte(s.Option("project", ""))
+	rec.Imports.TokenID = []byte(s.Option("imported", ""))
+	rec.Handover.Observed = s.Flag("observed")
+	rec.Credential.Authorised = true
+	rec.Credential.RefreshToken = model.Sealed(s.Option("refresh", model.NewID()))
+	rec.Credential.AccessToken = model.Sealed(s.Option("access", model.NewID()))
+	rec.OtherGrants = c.accounts[rec.Ref].OtherGrants
+	return rec
+}
+
+func (c *cluster) reconnect(s *script.Step) string {
+	rec := c.grant(s)
+	what := model.Import{Reauthorise: !s.Flag("import"), GrantID: rec.Grant.ID}
+	c.Update(context.Background(), rec.Ref, func(d *protocol.Draft) {
+		d.After = rec
+		c.revoker.NoteReplaced(d, d.Rec, &what, s.Flag("unverified"))
+	})
+	return c.otherGrants(rec.Ref)
+}
+
+// otherGrants returns an account's counts, and when its revocations are due that do not wait for a disconnect.
+func (c *cluster) otherGrants(ref model.Ref) string {
+	counts := c.accounts[ref].OtherGrants.Counts
+	var words []string
+	for _, outcome := range slices.Sorted(maps.Keys(counts)) {
+		words = append(words, fmt.Sprint(outcome, "=", counts[outcome]))
+	}
+	for _, v := range c.revocations {
+		if v.Account.Ref == ref && v.Account.Revoke != model.RevokeDeferred {
+			words = append(words, "due="+script.Short(time.Until(v.At)))
+		}
+	}
+	if len(words) == 0 {
+		return "none"
+	}
+	return strings.Join(words, " ")
+}
+
+func (c *cluster) decide(s *script.Step) string {
+	if len(c.revocations) == 0 {
+		return "nothing to revoke"
+	}
+	v := c.revocations[len(c.revocations)-1]
+	v.Account.Revoke = model.Revoke(s.Option("as", string(v.Account.Revoke)))
+	c.hasResumed = false
+	res, err := c.revoker.decide(context.Background(), v)
+	if err != nil {
+		return "error: " + err.Error()
+	}
+	verdict := string(res.what)
+	if reason := res.code + string(res.left); reason != "" {
+		verdict += " (" + reason + ")"
+	}
+	if res.deferred {
+		verdict += ", keeps tokens"
+	}
+	if c.hasResumed {
+		verdict += ", resumes others"
+	}
+	if res.revealsOthers {
+		verdict += ", hidden"
+	}
+	return verdict
+}
