@@ -4,36 +4,22 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
 )
 
-// adviceRig has accounts whose refreshes the provider refuses, beside one that works.
-type adviceRig struct {
+// incidentAccounts are accounts whose refreshes the provider refuses, beside one that works.
+type incidentAccounts struct {
 	*rig
 	other    model.Ref // zero: there is none
 	accounts int
-
-	mu       sync.Mutex
-	refusing map[model.Ref]bool
-	requests map[model.Ref]int // that were refused
 }
 
-func newAdviceRig(r *rig, hasOther bool) *adviceRig {
-	a := &adviceRig{rig: r, refusing: make(map[model.Ref]bool), requests: make(map[model.Ref]int)}
-	r.refuse(func(req model.TokenRequest) *model.Failure {
-		a.mu.Lock()
-		defer a.mu.Unlock()
-		ref := model.Ref{Tenant: req.Facts["tenant"], ID: "crm"}
-		if !a.refusing[ref] {
-			return nil
-		}
-		a.requests[ref]++
-		return refusal(model.Terminal, "invalid_grant", 400)
-	})
+func newIncidentAccounts(r *rig, hasOther bool) *incidentAccounts {
+	a := &incidentAccounts{rig: r}
+	r.refuseByKey(0, func(req model.TokenRequest) string { return req.Tenant })
 	time.Sleep(time.Second)
 	if hasOther {
 		a.other = a.connect(1, model.Import{})[0]
@@ -42,11 +28,10 @@ func newAdviceRig(r *rig, hasOther bool) *adviceRig {
 }
 
 // connect adds accounts that have had a refresh. like may have the id of their grant.
-func (a *adviceRig) connect(n int, like model.Import) (refs []model.Ref) {
+func (a *incidentAccounts) connect(n int, like model.Import) (refs []model.Ref) {
 	for range n {
 		a.accounts++
 		like.Ref, like.Integration = model.Ref{Tenant: fmt.Sprint("t", a.accounts), ID: "crm"}, "demo"
-		like.Facts = map[string]string{"tenant": like.Ref.Tenant}
 		like.Credential = model.OAuthGrant{RefreshToken: a.newGrant().RefreshToken}
 		a.mustImport(like)
 		a.token(like.Ref)
@@ -56,16 +41,18 @@ func (a *adviceRig) connect(n int, like model.Import) (refs []model.Ref) {
 	return refs
 }
 
-func (a *adviceRig) setRefusing(refusing bool, refs ...model.Ref) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
+func (a *incidentAccounts) setRefusing(refusing bool, refs ...model.Ref) {
 	for _, ref := range refs {
-		a.refusing[ref] = refusing
+		if refusing {
+			a.failures.Store(ref.Tenant, invalidGrant())
+		} else {
+			a.failures.Delete(ref.Tenant)
+		}
 	}
 }
 
 // revoke has the provider refuse accounts from now on, and lets grantd notice.
-func (a *adviceRig) revoke(refs ...model.Ref) []model.Ref {
+func (a *incidentAccounts) revoke(refs ...model.Ref) []model.Ref {
 	a.t.Helper()
 	a.setRefusing(true, refs...)
 	for _, ref := range refs {
@@ -77,7 +64,7 @@ func (a *adviceRig) revoke(refs ...model.Ref) []model.Ref {
 }
 
 // pass lets minutes pass, in each of which the other account is refreshed, unless it is refused too.
-func (a *adviceRig) pass(minutes int) {
+func (a *incidentAccounts) pass(minutes int) {
 	for range minutes {
 		time.Sleep(30 * time.Second)
 		if a.other != (model.Ref{}) {
@@ -87,7 +74,7 @@ func (a *adviceRig) pass(minutes int) {
 	}
 }
 
-func (a *adviceRig) retry(refs ...model.Ref) {
+func (a *incidentAccounts) retry(refs ...model.Ref) {
 	a.t.Helper()
 	for _, ref := range refs {
 		if _, err := a.system.Retry(a.t.Context(), ref); err != nil {
@@ -97,7 +84,7 @@ func (a *adviceRig) retry(refs ...model.Ref) {
 	time.Sleep(5 * time.Second)
 }
 
-func (a *adviceRig) wantAdvice(want bool, when string, refs ...model.Ref) {
+func (a *incidentAccounts) wantAdvice(want bool, when string, refs ...model.Ref) {
 	a.t.Helper()
 	for _, ref := range refs {
 		if got := a.incidentOf(ref) != ""; got != want {
@@ -107,21 +94,19 @@ func (a *adviceRig) wantAdvice(want bool, when string, refs ...model.Ref) {
 }
 
 // wantRetries checks the most retries that one of the accounts has had.
-func (a *adviceRig) wantRetries(most int, refs ...model.Ref) {
+func (a *incidentAccounts) wantRetries(most int, refs ...model.Ref) {
 	a.t.Helper()
-	a.mu.Lock()
-	defer a.mu.Unlock()
 	var retries []int
 	for _, ref := range refs {
-		retries = append(retries, a.requests[ref]-1)
+		retries = append(retries, a.timesRefused(ref.Tenant)-1)
 	}
 	if slices.Max(retries) > most {
 		a.t.Errorf("the accounts had %v retries, want at most %d", retries, most)
 	}
 }
 
-func revokedAtOnce(n int) func(*adviceRig) {
-	return func(a *adviceRig) {
+func revokedAtOnce(n int) func(*incidentAccounts) {
+	return func(a *incidentAccounts) {
 		refs := a.revoke(a.connect(n, model.Import{})...)
 		a.pass(10)
 		a.wantAdvice(true, "before others have worked for ten minutes", refs...)
@@ -136,11 +121,11 @@ func TestTheAdviceToWaitEndsAfterARealRevocation(t *testing.T) {
 	long(t)
 	for name, c := range map[string]struct {
 		alone bool
-		story func(*adviceRig)
+		story func(*incidentAccounts)
 	}{
 		"two at once": {story: revokedAtOnce(2)},
 		"ten at once": {story: revokedAtOnce(10)},
-		"the only two accounts": {alone: true, story: func(a *adviceRig) {
+		"the only two accounts": {alone: true, story: func(a *incidentAccounts) {
 			refs := a.revoke(a.connect(2, model.Import{})...)
 			a.pass(19)
 			a.wantAdvice(true, "after 19 minutes", refs...)
@@ -148,7 +133,7 @@ func TestTheAdviceToWaitEndsAfterARealRevocation(t *testing.T) {
 			a.wantAdvice(false, "after 34 minutes", refs...)
 			a.wantRetries(9, refs...)
 		}},
-		"a pair every eight minutes": {story: func(a *adviceRig) {
+		"a pair every eight minutes": {story: func(a *incidentAccounts) {
 			refs := a.connect(10, model.Import{})
 			for n := 2; n <= len(refs); n += 2 {
 				a.revoke(refs[n-2 : n]...)
@@ -161,7 +146,7 @@ func TestTheAdviceToWaitEndsAfterARealRevocation(t *testing.T) {
 			}
 			a.wantRetries(15, refs...)
 		}},
-		"grants at their stated lifetime": {story: func(a *adviceRig) {
+		"grants at their stated lifetime": {story: func(a *incidentAccounts) {
 			a.faults.set(func(f *faults) {
 				f.told = func(_ model.TokenRequest, g *model.Grant) { g.RefreshExpiresIn = 5 * time.Minute }
 			})
@@ -175,13 +160,13 @@ func TestTheAdviceToWaitEndsAfterARealRevocation(t *testing.T) {
 			a.wantAdvice(false, "at once", refs...)
 			a.wantRetries(0, refs...)
 		}},
-		"two accounts of one grant": {story: func(a *adviceRig) {
+		"two accounts of one grant": {story: func(a *incidentAccounts) {
 			refs := a.revoke(a.connect(2, model.Import{GrantID: []byte("the grant of Ada")})...)
 			a.pass(2)
 			a.wantAdvice(false, "at once", refs...)
 			a.wantRetries(0, refs...)
 		}},
-		"an operator's retry": {story: func(a *adviceRig) {
+		"an operator's retry": {story: func(a *incidentAccounts) {
 			refs := a.revoke(a.connect(2, model.Import{})...)
 			a.pass(1)
 			a.retry(refs[0])
@@ -189,7 +174,7 @@ func TestTheAdviceToWaitEndsAfterARealRevocation(t *testing.T) {
 			a.pass(2)
 			a.wantAdvice(true, "after probes", refs[1])
 		}},
-		"restarts": {story: func(a *adviceRig) {
+		"restarts": {story: func(a *incidentAccounts) {
 			refs := a.revoke(a.connect(5, model.Import{})...)
 			for range 2 {
 				a.pass(7)
@@ -200,21 +185,21 @@ func TestTheAdviceToWaitEndsAfterARealRevocation(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble(t, func(_ *testing.T, r *rig) { c.story(newAdviceRig(r, !c.alone)) })
+			bubble(t, func(_ *testing.T, r *rig) { c.story(newIncidentAccounts(r, !c.alone)) })
 		})
 	}
 }
 
 func TestTheAdviceToWaitSurvivesAMistake(t *testing.T) {
 	long(t)
-	for name, story := range map[string]func(*adviceRig){
-		"a general outage": func(a *adviceRig) {
+	for name, story := range map[string]func(*incidentAccounts){
+		"a general outage": func(a *incidentAccounts) {
 			refs := a.revoke(append(a.connect(3, model.Import{}), a.other)...)
 			a.pass(40)
 			a.retry(refs...)
 			a.wantAdvice(true, "after 40 minutes and an operator's retry", refs...)
 		},
-		"an outage that follows revocations": func(a *adviceRig) {
+		"an outage that follows revocations": func(a *incidentAccounts) {
 			refs := a.connect(5, model.Import{})
 			a.revoke(refs[:2]...)
 			a.pass(8)
@@ -223,7 +208,7 @@ func TestTheAdviceToWaitSurvivesAMistake(t *testing.T) {
 			a.retry(refs...)
 			a.wantAdvice(true, "in the outage", refs...)
 		},
-		"accounts that come back one by one": func(a *adviceRig) {
+		"accounts that come back one by one": func(a *incidentAccounts) {
 			refs := a.revoke(a.connect(6, model.Import{})...)
 			for _, ref := range refs[1:] {
 				a.pass(5)
@@ -235,7 +220,7 @@ func TestTheAdviceToWaitSurvivesAMistake(t *testing.T) {
 			a.pass(13)
 			a.wantAdvice(false, "13 minutes after the last one", refs[0])
 		},
-		"a mistake that outlasts the advice": func(a *adviceRig) {
+		"a mistake that outlasts the advice": func(a *incidentAccounts) {
 			refs := a.revoke(a.connect(5, model.Import{})...)
 			a.pass(20)
 			a.wantAdvice(false, "after 20 minutes", refs...)
@@ -247,7 +232,7 @@ func TestTheAdviceToWaitSurvivesAMistake(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble(t, func(_ *testing.T, r *rig) { story(newAdviceRig(r, true)) })
+			bubble(t, func(_ *testing.T, r *rig) { story(newIncidentAccounts(r, true)) })
 		})
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/grantd/grantd/actors"
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -40,7 +41,7 @@ func TestForgivenRefreshTokenIsNotSentAgain(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
 				bareReuse(t, r.provider, r.ints)
-				r.ints.in.Entry.RefreshRotation = tc.rotation
+				r.ints.edit(func(in *integration.Integration) { in.Entry.RefreshRotation = tc.rotation })
 				other, _ := r.account("other")
 				ref, tok := r.account("crm")
 				for range tc.before {
@@ -79,9 +80,11 @@ func TestRefreshTokenIsKeptWhereAnswersBringNone(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
 				rotate(t, r.provider, r.ints, strict.RotationStatic, 0)
-				r.ints.in.Entry.RefreshRotation = ""
+				r.ints.edit(func(in *integration.Integration) { in.Entry.RefreshRotation = "" })
 				if before > 0 {
-					r.ints.in.Entry.RefreshRotation = catalog.Rotating // as a setting of the client overrides it
+					r.ints.edit(func(in *integration.Integration) {
+						in.Entry.RefreshRotation = catalog.Rotating // as a setting of the client overrides it
+					})
 				}
 				addFault(t, r, strict.Fault{Kind: strict.FaultNoRefreshToken})
 				ref, tok := r.account("crm")

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/actors/schedule"
-	"github.com/grantd/grantd/cluster/ring"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -113,7 +112,7 @@ func TestShardWithFewRefreshesSchedulesThemFurtherApart(t *testing.T) {
 		time.Sleep(80 * time.Minute) // for the second refresh of each
 		for _, ref := range refs {
 			at := r.get(ref).Schedule.NextRefreshAt
-			moments := schedule.Moments{Shard: int(ring.ShardOf(ref, shards)), Step: schedule.MaxRefreshStep}
+			moments := schedule.Moments{Shard: int(shardOf(ref)), Step: schedule.MaxRefreshStep}
 			if !moments.Before(at).Equal(at) {
 				t.Errorf("%s is refreshed at %v, between two moments of its shard", ref, at)
 			}

@@ -15,8 +15,8 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
-// factsRig is a rig whose provider takes a second to answer facts_request. By default, the fact "site" is the token.
-type factsRig struct {
+// factsAPI takes a second to answer facts_request. By default, the fact "site" is the token.
+type factsAPI struct {
 	*rig
 	requests atomic.Int32
 	answer   atomic.Pointer[factsAnswer]
@@ -26,10 +26,10 @@ type factsAnswer func(model.Token) (map[string]string, error)
 
 // withFacts runs a test after a restart. The account "stored" is from before it, and has no facts unless before
 // gives it some.
-func withFacts(t *testing.T, before func(*factsRig, model.Ref), test func(*testing.T, *factsRig, model.Ref)) {
+func withFacts(t *testing.T, before func(*factsAPI, model.Ref), test func(*testing.T, *factsAPI, model.Ref)) {
 	t.Helper()
 	bubble(t, func(t *testing.T, base *rig) {
-		r := &factsRig{rig: base}
+		r := &factsAPI{rig: base}
 		r.ints.edit(func(in *integration.Integration) {
 			in.Entry.APIBaseURL = "https://api.example/{site}"
 			in.Entry.FactsRequest = &catalog.FactsRequest{Fields: map[string]string{"site": "id", "name": "name"}}
@@ -56,35 +56,17 @@ func withFacts(t *testing.T, before func(*factsRig, model.Ref), test func(*testi
 	})
 }
 
-func (r *factsRig) answers(fn factsAnswer) { r.answer.Store(&fn) }
+func (r *factsAPI) answers(fn factsAnswer) { r.answer.Store(&fn) }
 
-func (r *factsRig) wantRequests(want int32) {
+func (r *factsAPI) wantRequests(want int32) {
 	r.t.Helper()
 	if got := r.requests.Load(); got != want {
 		r.t.Errorf("%d requests, want %d", got, want)
 	}
 }
 
-// reimport gives an account a new grant. Without access, the import has only the refresh token.
-func (r *factsRig) reimport(ref model.Ref, access bool, facts map[string]string) (accessToken string) {
-	r.t.Helper()
-	tokens, err := r.provider.NewGrant("demo-basic", "user", nil)
-	if err != nil {
-		r.t.Fatal(err)
-	}
-	what := model.Import{Ref: ref, Integration: "demo", Facts: facts, Credential: model.OAuthGrant{RefreshToken: tokens.RefreshToken}}
-	if access {
-		what.Credential = model.OAuthGrant{AccessToken: tokens.AccessToken, RefreshToken: tokens.RefreshToken}
-		what.ExpiresAt = time.Now().Add(tokens.ExpiresIn)
-	}
-	if _, _, err := r.system.Import(r.t.Context(), what); err != nil {
-		r.t.Fatal(err)
-	}
-	return tokens.AccessToken.Reveal()
-}
-
 // describeTogether returns the error of one of fifty concurrent callers, after checking that all or none have one.
-func (r *factsRig) describeTogether(ref model.Ref) error {
+func (r *factsAPI) describeTogether(ref model.Ref) error {
 	r.t.Helper()
 	var callers sync.WaitGroup
 	errs := make([]error, 50)
@@ -101,7 +83,7 @@ func (r *factsRig) describeTogether(ref model.Ref) error {
 }
 
 func TestFactsAreLearnedOnceWithoutACaller(t *testing.T) {
-	withFacts(t, nil, func(t *testing.T, r *factsRig, stored model.Ref) {
+	withFacts(t, nil, func(t *testing.T, r *factsAPI, stored model.Ref) {
 		imported, _ := r.account("imported")
 		time.Sleep(10 * time.Second)
 		for _, ref := range []model.Ref{stored, imported} {
@@ -121,10 +103,16 @@ func TestFactsAreLearnedOnceWithoutACaller(t *testing.T) {
 }
 
 func TestCallersShareOneRequestThatKeepsSuppliedFacts(t *testing.T) {
-	supply := func(r *factsRig, ref model.Ref) { r.reimport(ref, true, map[string]string{"site": "supplied"}) }
-	withFacts(t, supply, func(t *testing.T, r *factsRig, _ model.Ref) {
+	supply := func(r *factsAPI, ref model.Ref) {
+		r.importGrant(model.Import{Ref: ref, Facts: map[string]string{"site": "supplied"}})
+	}
+	withFacts(t, supply, func(t *testing.T, r *factsAPI, _ model.Ref) {
 		ref := model.Ref{Tenant: "acme", ID: "new"}
-		r.reimport(ref, false, map[string]string{"name": "supplied"})
+		in := model.Import{Ref: ref, Integration: "demo", Facts: map[string]string{"name": "supplied"}}
+		in.Credential = model.OAuthGrant{RefreshToken: r.newGrant().RefreshToken}
+		if _, _, err := r.system.Import(t.Context(), in); err != nil {
+			t.Fatal(err)
+		}
 		if err := r.describeTogether(ref); err != nil {
 			t.Fatal(err)
 		}
@@ -150,10 +138,10 @@ func TestFailedFactsRequestIsRepeatedAfterAPause(t *testing.T) {
 		{"no such fact", "no such value", nil, model.ErrInvalid, time.Minute},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			fail := func(r *factsRig, _ model.Ref) {
+			fail := func(r *factsAPI, _ model.Ref) {
 				r.answers(func(model.Token) (map[string]string, error) { return nil, c.failure })
 			}
-			withFacts(t, fail, func(t *testing.T, r *factsRig, ref model.Ref) {
+			withFacts(t, fail, func(t *testing.T, r *factsAPI, ref model.Ref) {
 				for _, wait := range []time.Duration{c.pause - time.Second, time.Second} {
 					err := r.describeTogether(ref)
 					if !errors.Is(err, c.want) || !strings.Contains(err.Error(), c.names) || !strings.Contains(err.Error(), "needs site") {
@@ -173,10 +161,10 @@ func TestFailedFactsRequestIsRepeatedAfterAPause(t *testing.T) {
 }
 
 func TestBackgroundRequestsForFactsAreBounded(t *testing.T) {
-	fail := func(r *factsRig, _ model.Ref) {
+	fail := func(r *factsAPI, _ model.Ref) {
 		r.answers(func(model.Token) (map[string]string, error) { return nil, &model.Failure{Class: model.Transient} })
 	}
-	withFacts(t, fail, func(t *testing.T, r *factsRig, ref model.Ref) {
+	withFacts(t, fail, func(t *testing.T, r *factsAPI, ref model.Ref) {
 		time.Sleep(3 * time.Minute)
 		if _, err := r.system.Refresh(t.Context(), ref, nil); err != nil {
 			t.Fatal(err)
@@ -192,10 +180,10 @@ func TestBackgroundRequestsForFactsAreBounded(t *testing.T) {
 }
 
 func TestLateFactsDoNotLandOnAnotherCredential(t *testing.T) {
-	withFacts(t, nil, func(t *testing.T, r *factsRig, ref model.Ref) {
+	withFacts(t, nil, func(t *testing.T, r *factsAPI, ref model.Ref) {
 		time.Sleep(500 * time.Millisecond)
 		r.wantRequests(1)
-		token := r.reimport(ref, true, nil)
+		token := r.importGrant(model.Import{Ref: ref}).AccessToken.Reveal()
 		time.Sleep(10 * time.Second)
 		if site := r.get(ref).Facts["site"]; site != token {
 			t.Errorf("the site is %q, want %q", site, token)
@@ -204,12 +192,12 @@ func TestLateFactsDoNotLandOnAnotherCredential(t *testing.T) {
 }
 
 func TestStaleImportedTokenIsReplacedOnceForFacts(t *testing.T) {
-	refuse := func(r *factsRig, _ model.Ref) {
+	refuse := func(r *factsAPI, _ model.Ref) {
 		r.answers(func(model.Token) (map[string]string, error) {
 			return nil, &model.Failure{Class: model.Terminal, Code: "invalid_token", Status: 401}
 		})
 	}
-	withFacts(t, refuse, func(t *testing.T, r *factsRig, ref model.Ref) {
+	withFacts(t, refuse, func(t *testing.T, r *factsAPI, ref model.Ref) {
 		before := r.get(ref)
 		for range 3 {
 			if err := r.describeTogether(ref); !errors.Is(err, model.ErrInvalid) {
@@ -225,14 +213,14 @@ func TestStaleImportedTokenIsReplacedOnceForFacts(t *testing.T) {
 
 func TestNoFactsRequestWhereNothingMayBeSent(t *testing.T) {
 	for name, c := range map[string]struct {
-		stop func(*factsRig, model.Ref)
+		stop func(*factsAPI, model.Ref)
 		want error
 	}{
-		"paused": {func(r *factsRig, _ model.Ref) {
+		"paused": {func(r *factsAPI, _ model.Ref) {
 			r.ints.edit(func(in *integration.Integration) { in.Pause.At = time.Now() })
 		}, integration.ErrPaused},
-		"quiet": {func(r *factsRig, _ model.Ref) { r.copied.Store(true) }, model.ErrQuiet},
-		"dead": {func(r *factsRig, ref model.Ref) {
+		"quiet": {func(r *factsAPI, _ model.Ref) { r.copied.Store(true) }, model.ErrQuiet},
+		"dead": {func(r *factsAPI, ref model.Ref) {
 			time.Sleep(time.Hour / 4)
 			if _, err := r.system.NoteRevoked(r.t.Context(), ref, model.RevocationNotice{OccurredAt: time.Now()}); err != nil {
 				r.t.Fatal(err)
@@ -240,7 +228,7 @@ func TestNoFactsRequestWhereNothingMayBeSent(t *testing.T) {
 		}, model.ErrNeedsReauth},
 	} {
 		t.Run(name, func(t *testing.T) {
-			withFacts(t, c.stop, func(t *testing.T, r *factsRig, ref model.Ref) {
+			withFacts(t, c.stop, func(t *testing.T, r *factsAPI, ref model.Ref) {
 				if err := r.describeTogether(ref); !errors.Is(err, c.want) {
 					t.Errorf("callers get %v", err)
 				}

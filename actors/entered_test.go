@@ -6,12 +6,15 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
 func TestEnteredValuesThatTheAPIRefusesTwiceMustBeEnteredAgain(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
-		r.ints.in.Entry.ValueRules = catalog.ValueRules{ConnectBy: catalog.ByValues, Inputs: []catalog.Input{{Name: "api_key", Title: "API key", Secret: true}, {Name: "app_key", Title: "Application key", Secret: true}}}
+		r.ints.edit(func(in *integration.Integration) {
+			in.Entry.ValueRules = catalog.ValueRules{ConnectBy: catalog.ByValues, Inputs: []catalog.Input{{Name: "api_key", Title: "API key", Secret: true}, {Name: "app_key", Title: "Application key", Secret: true}}}
+		})
 		entered := func(key string) model.Values {
 			return model.Values{"api_key": model.NewSecret(key), "app_key": model.NewSecret("k")}
 		}

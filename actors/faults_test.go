@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/bench/strict"
-	"github.com/grantd/grantd/cluster/ring"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/panics"
 )
@@ -39,7 +39,7 @@ func failOnce(f *faults, fits func(model.Change) bool, err error) {
 
 // handOver has the shard of an account lost and won again.
 func (r *rig) handOver(ref model.Ref) {
-	shard := int(ring.ShardOf(ref, shards))
+	shard := int(shardOf(ref))
 	r.system.Yield(shard)
 	r.system.Lead(shard, 2)
 }
@@ -96,7 +96,7 @@ func TestAnswerThatIsLostAtAHandOverLeavesTheTokenUncertain(t *testing.T) {
 		begun, release := r.holdCalls()
 		done := r.async(ref, nil)
 		<-begun
-		shard := int(ring.ShardOf(ref, shards))
+		shard := int(shardOf(ref))
 		r.system.Yield(shard)
 		if err := <-done; !errors.Is(err, model.ErrNotOwner) {
 			t.Errorf("who waited was told %v", err)
@@ -148,7 +148,7 @@ func TestTokenOfADisconnectedAccountIsGoneThoughTheWriteLookedUncertain(t *testi
 						} else {
 							before := *c.Before // it is the actor's own
 							c.Before = &before
-							time.AfterFunc(late, func() { _, _ = r.host.Shard(ring.ShardOf(ref, shards)).Commit(t.Context(), c) })
+							time.AfterFunc(late, func() { _, _ = r.host.Shard(shardOf(ref)).Commit(t.Context(), c) })
 						}
 						return 0, model.ErrUnknownOutcome
 					}
@@ -191,7 +191,7 @@ func TestImportOverAnInterruptedRefreshIsNotJudgedByIt(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		shard := int(ring.ShardOf(ref, shards))
+		shard := int(shardOf(ref))
 		r.system.Yield(shard)
 		release <- &model.Failure{Class: model.Ambiguous, Code: "timeout", Sent: true}
 		time.Sleep(time.Second)
@@ -247,7 +247,7 @@ func TestTokenThatACallerCallsDeadIsReplacedThoughNobodyAsksAgain(t *testing.T) 
 // answer may yet come from a node that is cut off.
 func TestGraceForReuseCountsFromTheFirstUse(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
-		r.ints.in.Entry.RefreshReuseGrace = 40 * time.Second
+		r.ints.edit(func(in *integration.Integration) { in.Entry.RefreshReuseGrace = 40 * time.Second })
 		ref, _ := r.account("crm")
 		first := time.Now()
 		r.faults.set(func(f *faults) {
@@ -383,7 +383,7 @@ func TestWhoWaitsForTheOldCredentialGetsTheNewOneRefreshed(t *testing.T) {
 
 func TestQueueStopsWhenTheProviderAsksForAPause(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
-		r.ints.in.Entry.RateLimit.Concurrency = 1
+		r.ints.edit(func(in *integration.Integration) { in.Entry.RateLimit.Concurrency = 1 })
 		var refs []model.Ref
 		for i := range 20 {
 			ref, _ := r.account(fmt.Sprint("a", i))
@@ -419,7 +419,7 @@ func TestQueueStopsWhenTheProviderAsksForAPause(t *testing.T) {
 
 func TestLaterCallersKeepTheAccountsPlaceInTheQueue(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
-		r.ints.in.Entry.RateLimit.Concurrency = 1
+		r.ints.edit(func(in *integration.Integration) { in.Entry.RateLimit.Concurrency = 1 })
 		first, _ := r.account("first")
 		second, _ := r.account("second")
 		third, _ := r.account("third")

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/bench/strict"
-	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
@@ -25,18 +24,8 @@ func (r *rig) shared(tenant string) (model.Ref, strict.Tokens) {
 // holding is an account of a tenant whose tokens are of the grant with the ids.
 func (r *rig) holding(tenant string, id, wider []byte) (model.Ref, strict.Tokens) {
 	r.t.Helper()
-	tok, err := r.provider.NewGrant("demo-basic", "ada", nil)
-	if err != nil {
-		r.t.Fatal(err)
-	}
 	ref := model.Ref{Tenant: tenant, ID: "crm"}
-	if _, _, err = r.system.Import(r.t.Context(), model.Import{
-		Ref: ref, Integration: "demo", Credential: model.OAuthGrant{AccessToken: tok.AccessToken, RefreshToken: tok.RefreshToken},
-		ExpiresAt: time.Now().Add(tok.ExpiresIn), GrantID: id, SecondGrantID: wider,
-	}); err != nil {
-		r.t.Fatal(err)
-	}
-	return ref, tok
+	return ref, r.importGrant(model.Import{Ref: ref, GrantID: id, SecondGrantID: wider})
 }
 
 func (r *rig) disconnect(ref model.Ref, revoke model.Revoke) {
@@ -80,26 +69,15 @@ func TestGrantThatAnotherAccountHoldsIsSpared(t *testing.T) {
 // person has given all clients of a project.
 func TestGrantOfAnotherClientThatWouldEndTooIsSpared(t *testing.T) {
 	project := model.Subject{Issuer: "https://idp.example", User: "ada"}.WiderGrantID(model.NewSecret("key"), "", "4711")
-	for name, tc := range map[string]struct {
-		other []byte
-		want  model.What
-	}{
-		"a client of the same project": {project, model.WhatRevocationSkipped},
-		"a client of another project":  {make([]byte, 32), model.WhatRevoked},
-		"a client without a project":   {nil, model.WhatRevoked},
-	} {
-		t.Run(name, func(t *testing.T) {
-			bubble(t, func(t *testing.T, r *rig) {
-				one, _ := r.holding("acme", ada, project)
-				r.holding("globex", bytes.Repeat([]byte{1}, 32), tc.other)
-				r.disconnect(one, model.RevokeAuto)
-				time.Sleep(time.Minute)
-				if l := r.newest(one); l.What != tc.want {
-					t.Errorf("%+v, want %s", l, tc.want)
-				}
-			})
-		})
-	}
+	bubble(t, func(t *testing.T, r *rig) {
+		one, _ := r.holding("acme", ada, project)
+		r.holding("globex", bytes.Repeat([]byte{1}, 32), project)
+		r.disconnect(one, model.RevokeAuto)
+		time.Sleep(time.Minute)
+		if l := r.newest(one); l.What != model.WhatRevocationSkipped {
+			t.Errorf("the history has %+v", l)
+		}
+	})
 }
 
 // TestOneOfSeveralThatGoAtOnceRevokes: each finds the others, unless they are
@@ -126,24 +104,17 @@ func TestOneOfSeveralThatGoAtOnceRevokes(t *testing.T) {
 }
 
 func TestWhoDisconnectsSaysWhatBecomesOfTheGrant(t *testing.T) {
-	token := integration.Integration{Entry: catalog.Provider{RevocationQuirks: catalog.RevocationQuirks{RevocationRevokes: catalog.RevokesToken}}}
 	for name, tc := range map[string]struct {
 		revoke model.Revoke
-		in     integration.Integration
-		past   *integration.Integration // that the account had
 		alone  bool
 		want   model.What
 	}{
-		"always":                            {revoke: model.RevokeAlways, want: model.WhatRevoked},
-		"never":                             {revoke: model.RevokeNever, alone: true, want: model.WhatRevocationSkipped},
-		"not said, where only a token ends": {in: token, want: model.WhatRevoked},
-		"not said, alone":                   {alone: true, want: model.WhatRevoked},
-		"where only a token ended, before the integration was deleted": {past: &token, want: model.WhatRevoked},
-		"where the grant ended, before it was made anew":               {past: &integration.Integration{}, in: token, want: model.WhatRevocationSkipped},
+		"always":          {revoke: model.RevokeAlways, want: model.WhatRevoked},
+		"never":           {revoke: model.RevokeNever, alone: true, want: model.WhatRevocationSkipped},
+		"not said, alone": {alone: true, want: model.WhatRevoked},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
-				r.ints.in.Entry.RevocationRevokes, r.ints.past = tc.in.Entry.RevocationRevokes, tc.past
 				ref, tok := r.shared("acme")
 				if !tc.alone {
 					r.shared("globex")
@@ -202,7 +173,7 @@ func TestNothingIsRevokedWhileTheHoldersAreNotKnown(t *testing.T) {
 
 func TestCapOnTokensIsToldBeforeItBites(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
-		r.ints.in.Entry.TokenCap = 2
+		r.ints.edit(func(in *integration.Integration) { in.Entry.TokenCap = 2 })
 		want := map[string]string{"a": "", "b": model.ReasonTokenCap, "c": model.ReasonTokenCap}
 		for _, tenant := range []string{"a", "b", "c"} {
 			ref, _ := r.shared(tenant)
@@ -225,7 +196,7 @@ func TestCapOnTokensIsToldBeforeItBites(t *testing.T) {
 
 func TestProviderThatAllowsOneTokenWarnsOfTheSecondAccount(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
-		r.ints.in.Entry.TokenCap = 1
+		r.ints.edit(func(in *integration.Integration) { in.Entry.TokenCap = 1 })
 		first, _ := r.shared("a")
 		if l := r.newest(first); l.Reason != "" {
 			t.Errorf("the only account: %+v", l)

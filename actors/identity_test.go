@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -117,7 +118,7 @@ func TestWhoAuthorisesAnewKeepsTheAccount(t *testing.T) {
 func TestRefreshesCarryTheAccountsVariablesAndKeepWhatTheProviderTells(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		ref, tok := r.account("crm")
-		r.ints.in.Entry.URLVariables = map[string]string{"shop": ""}
+		r.ints.edit(func(in *integration.Integration) { in.Entry.URLVariables = map[string]string{"shop": ""} })
 		in := model.Import{
 			Ref: ref, Integration: "demo", Credential: model.OAuthGrant{AccessToken: tok.AccessToken, RefreshToken: tok.RefreshToken},
 			Variables: map[string]string{"shop": "not a host"}, Facts: map[string]string{"realm": "7", "old": "x"},

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/bench/strict"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -35,25 +36,6 @@ func (r *rig) toldEvents() func() []model.EventType {
 // importOf is the import of a grant's refresh token for the account crm.
 func importOf(refresh model.Secret) model.Import {
 	return model.Import{Ref: model.Ref{Tenant: "acme", ID: "crm"}, Integration: "demo", Credential: model.OAuthGrant{RefreshToken: refresh}}
-}
-
-func (r *rig) mustImport(in model.Import) model.Account {
-	r.t.Helper()
-	a, _, err := r.system.Import(r.t.Context(), in)
-	if err != nil {
-		r.t.Fatal(err)
-	}
-	time.Sleep(time.Minute)
-	return a.Account
-}
-
-func (r *rig) newGrant() strict.Tokens {
-	r.t.Helper()
-	tok, err := r.provider.NewGrant("demo-basic", "user", nil)
-	if err != nil {
-		r.t.Fatal(err)
-	}
-	return tok
 }
 
 // deadGrant returns a grant that the provider has ended.
@@ -184,7 +166,7 @@ func TestRefusedTokenIsTriedAgainForAReason(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
-				r.ints.in.Entry.URLVariables = map[string]string{"subdomain": ""}
+				r.ints.edit(func(in *integration.Integration) { in.Entry.URLVariables = map[string]string{"subdomain": ""} })
 				in := importOf(r.newGrant().RefreshToken)
 				in.Variables = map[string]string{"subdomain": "acme"}
 				r.faults.set(func(f *faults) {

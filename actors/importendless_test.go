@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -15,7 +16,7 @@ func endless(ref model.Ref) model.Import {
 
 // exchanges makes the provider take such tokens, and count how often.
 func (r *rig) exchanges(times *int) {
-	r.ints.in.Entry.EndlessTokenType = "endless"
+	r.ints.edit(func(in *integration.Integration) { in.Entry.EndlessTokenType = "endless" })
 	r.faults.set(func(f *faults) {
 		f.exchange = func(q model.TokenRequest) (model.Grant, error) {
 			*times++
@@ -56,7 +57,7 @@ func TestImportedTokenWithoutAnEndIsExchangedOnce(t *testing.T) {
 func TestTokenWithoutAnEndServesOnWhereItIsNotExchanged(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		ref := model.Ref{Tenant: "acme", ID: "shop"}
-		r.ints.in.Entry.EndlessTokenType = "endless"
+		r.ints.edit(func(in *integration.Integration) { in.Entry.EndlessTokenType = "endless" })
 		r.faults.set(func(f *faults) {
 			f.exchange = func(model.TokenRequest) (model.Grant, error) {
 				return model.Grant{}, &model.Failure{Class: model.Terminal, Code: "invalid_subject_token", Sent: true}
@@ -81,7 +82,7 @@ func TestTokenWithoutAnEndServesOnWhereItIsNotExchanged(t *testing.T) {
 func TestAccountThatIsDisconnectedDuringTheExchangeStaysSo(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		ref := model.Ref{Tenant: "acme", ID: "shop"}
-		r.ints.in.Entry.EndlessTokenType = "endless"
+		r.ints.edit(func(in *integration.Integration) { in.Entry.EndlessTokenType = "endless" })
 		var came model.Secret
 		r.faults.set(func(f *faults) {
 			f.exchange = func(model.TokenRequest) (model.Grant, error) {

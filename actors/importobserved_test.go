@@ -189,9 +189,7 @@ func TestAPausedIntegrationIsNotRefreshed(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		ref, _ := r.account("crm")
 		pause := func(at time.Time) {
-			r.ints.mu.Lock()
-			r.ints.in.Pause = integration.Pause{At: at, Reason: "they asked us to"}
-			r.ints.mu.Unlock()
+			r.ints.edit(func(in *integration.Integration) { in.Pause = integration.Pause{At: at, Reason: "they asked us to"} })
 			r.system.Resume("demo")
 		}
 		pause(time.Now())

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/bench/strict"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -48,7 +49,7 @@ func TestQueuedRefreshLeavesTheNewCredentialAlone(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
-				r.ints.in.Entry.RateLimit.Concurrency = 1
+				r.ints.edit(func(in *integration.Integration) { in.Entry.RateLimit.Concurrency = 1 })
 				busy, _ := r.account("busy")
 				ref, _ := r.account("crm")
 				begun, release := r.holdCalls()

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -100,7 +101,7 @@ func TestARefreshTokenMovesToAnotherAccount(t *testing.T) {
 // TestServersThatDoNotRotateLetAccountsShare: such a token is good for any number.
 func TestServersThatDoNotRotateLetAccountsShare(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
-		r.ints.in.Entry.RefreshRotation = catalog.Static
+		r.ints.edit(func(in *integration.Integration) { in.Entry.RefreshRotation = catalog.Static })
 		in := r.brought("a")
 		for _, id := range []string{"a", "b"} {
 			if err := r.importAs(in, id); err != nil {

@@ -51,27 +51,27 @@ func (r *rig) delayEvent(ref model.Ref, kind model.EventType) (release func(), s
 }
 
 func TestEventsThatAreStoredLateNameTheirIncident(t *testing.T) {
-	refuse := func(a *adviceRig, ref model.Ref) {
+	refuse := func(a *incidentAccounts, ref model.Ref) {
 		a.setRefusing(true, ref)
 		_, _ = a.system.Refresh(a.t.Context(), ref, nil)
 	}
 	answers := map[string]struct {
 		event    model.EventType
 		incident bool
-		happen   func(a *adviceRig, ref model.Ref, others []model.Ref)
+		happen   func(a *incidentAccounts, ref model.Ref, others []model.Ref)
 	}{
-		"refused alone": {model.EventAuthError, false, func(a *adviceRig, ref model.Ref, _ []model.Ref) {
+		"refused alone": {model.EventAuthError, false, func(a *incidentAccounts, ref model.Ref, _ []model.Ref) {
 			refuse(a, ref)
 		}},
-		"refused first": {model.EventAuthError, true, func(a *adviceRig, ref model.Ref, others []model.Ref) {
+		"refused first": {model.EventAuthError, true, func(a *incidentAccounts, ref model.Ref, others []model.Ref) {
 			refuse(a, ref)
 			a.revoke(others...)
 		}},
-		"refused last": {model.EventAuthError, true, func(a *adviceRig, ref model.Ref, others []model.Ref) {
+		"refused last": {model.EventAuthError, true, func(a *incidentAccounts, ref model.Ref, others []model.Ref) {
 			a.revoke(others...)
 			refuse(a, ref)
 		}},
-		"accepted again": {model.EventReactivated, true, func(a *adviceRig, ref model.Ref, others []model.Ref) {
+		"accepted again": {model.EventReactivated, true, func(a *incidentAccounts, ref model.Ref, others []model.Ref) {
 			a.revoke(others...)
 			a.revoke(ref)
 			a.setRefusing(false, ref)
@@ -81,15 +81,15 @@ func TestEventsThatAreStoredLateNameTheirIncident(t *testing.T) {
 			time.Sleep(2 * time.Second)
 		}},
 	}
-	interruptions := map[string]func(a *adviceRig, ref model.Ref){
-		"the commit is repeated": func(*adviceRig, model.Ref) {},
-		"the leader changes":     (*adviceRig).handOver,
+	interruptions := map[string]func(a *incidentAccounts, ref model.Ref){
+		"the commit is repeated": func(*incidentAccounts, model.Ref) {},
+		"the leader changes":     (*incidentAccounts).handOver,
 	}
 	for answer, c := range answers {
 		for interruption, interrupt := range interruptions {
 			t.Run(answer+", "+interruption, func(t *testing.T) {
 				bubble(t, func(t *testing.T, r *rig) {
-					a := newAdviceRig(r, true)
+					a := newIncidentAccounts(r, true)
 					refs := a.connect(4, model.Import{})
 					release, stored := a.delayEvent(refs[0], c.event)
 					c.happen(a, refs[0], refs[1:])
@@ -117,14 +117,14 @@ func TestEventsThatAreStoredLateNameTheirIncident(t *testing.T) {
 
 func TestRefusalsDuringAStopOpenAnIncident(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
-		refs := newAdviceRig(r, false).connect(3, model.Import{})
+		refs := newIncidentAccounts(r, false).connect(3, model.Import{})
 		begun, release := r.holdCalls()
 		for _, ref := range refs {
 			r.async(ref, nil)
 			<-begun
 		}
 		for i := range refs {
-			time.AfterFunc(time.Duration(i+1)*time.Second, func() { release <- refusal(model.Terminal, "invalid_grant", 400) })
+			time.AfterFunc(time.Duration(i+1)*time.Second, func() { release <- invalidGrant() })
 		}
 		r.stop()
 		r.freeCalls()
@@ -183,7 +183,7 @@ func (p *pair) refusalsLeftInJournal(n int) (refs []model.Ref) {
 		m.faults.set(func(f *faults) {
 			f.call = func(context.Context) *model.Failure {
 				<-answer
-				return refusal(model.Terminal, "invalid_grant", 400)
+				return invalidGrant()
 			}
 		})
 	}
@@ -207,7 +207,7 @@ func TestARefusalThatComesAfterItsClaimHasEndedChangesNothing(t *testing.T) {
 		if _, err := r.system.Disconnect(t.Context(), ref, model.RevokeAuto); err != nil {
 			t.Fatal(err)
 		}
-		release <- refusal(model.Terminal, "invalid_grant", 400)
+		release <- invalidGrant()
 		synctest.Wait()
 		r.wantState(model.StateDisconnected, ref)
 	})

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -126,7 +127,9 @@ func TestEndOfARefreshTokenIsKnownAndToldBeforeItComes(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
-				r.ints.in.Entry.RefreshTokenLifetime, r.ints.in.Entry.RefreshTokenLifetimeFixed = life, tc.fixed
+				r.ints.edit(func(in *integration.Integration) {
+					in.Entry.RefreshTokenLifetime, in.Entry.RefreshTokenLifetimeFixed = life, tc.fixed
+				})
 				tok, err := r.provider.NewGrant("demo-basic", "ada", nil)
 				if err != nil {
 					t.Fatal(err)
@@ -230,7 +233,7 @@ func TestTokenThatCannotBeReplacedEndsWhenItIsRefusedTwice(t *testing.T) {
 func TestAccessTokenWithoutAnEndIsRefreshedOnlyWhenItIsRefused(t *testing.T) {
 	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
-		r.ints.in.Entry.AccessTokenExpires = new(false)
+		r.ints.edit(func(in *integration.Integration) { in.Entry.AccessTokenExpires = new(false) })
 		r.faults.set(func(f *faults) { f.told = func(_ model.TokenRequest, g *model.Grant) { g.ExpiresIn = 0 } })
 		tok, err := r.provider.NewGrant("demo-basic", "ada", nil)
 		if err != nil {

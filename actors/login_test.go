@@ -12,6 +12,7 @@ import (
 	"github.com/grantd/grantd/actors"
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/normalize"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -19,9 +20,7 @@ import (
 func (r *rig) login(rules catalog.ValueRules) model.Import {
 	r.t.Helper()
 	rules.ConnectBy, rules.Inputs = catalog.ByLogin, []catalog.Input{{Name: "password", Title: "Password", Secret: true}}
-	r.ints.mu.Lock()
-	r.ints.in.Entry.ValueRules = rules
-	r.ints.mu.Unlock()
+	r.ints.edit(func(in *integration.Integration) { in.Entry.ValueRules = rules })
 	values := model.Values{"password": model.NewSecret("p")}
 	return model.Import{Ref: model.Ref{Tenant: "acme", ID: "bi"}, Integration: "demo", Credential: values}
 }

@@ -11,7 +11,7 @@ import (
 func TestARefusedMachineAccountIsTriedOnceForEachEditOfItsClient(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		ref := model.Ref{Tenant: "acme", ID: "machine"}
-		requests, end := r.refuse(func(model.TokenRequest) *model.Failure { return refusal(model.Terminal, "invalid_grant", 400) })
+		requests, end := r.refuse(func(model.TokenRequest) *model.Failure { return invalidGrant() })
 		if _, _, err := r.system.Import(t.Context(), model.Import{Ref: ref, Integration: "demo", Credential: model.ClientCredentials{}}); err != nil {
 			t.Fatal(err)
 		}

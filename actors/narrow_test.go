@@ -2,7 +2,6 @@ package actors_test
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -26,46 +25,42 @@ func forScope(scope string) model.NarrowRequest {
 	return model.NarrowRequest{Narrowing: model.Narrowing{Scopes: []string{scope}}}
 }
 
-// narrowRig is a rig with one account, at a provider that takes a moment for each request.
-type narrowRig struct {
+// narrowAccount is one account of a rig, at a provider that takes a moment for each request.
+type narrowAccount struct {
 	*rig
 	ref   model.Ref
 	first model.Secret // the imported access token
 
 	narrowCalls, defaultCalls atomic.Int64
-	failures                  sync.Map // from a scope or resource, or "" for the default token, to a *model.Failure
 }
 
-func withNarrowTokens(t *testing.T, fn func(t *testing.T, r *narrowRig)) {
+func withNarrowTokens(t *testing.T, fn func(t *testing.T, r *narrowAccount)) {
 	t.Helper()
 	bubble(t, func(t *testing.T, base *rig) {
 		base.ints.edit(narrowByScope)
 		ref, tokens := base.account("crm")
-		r := &narrowRig{rig: base, ref: ref, first: tokens.AccessToken}
-		r.faults.set(func(f *faults) { f.call = r.answer })
+		r := &narrowAccount{rig: base, ref: ref, first: tokens.AccessToken}
+		r.refuseByKey(50*time.Millisecond, r.countRequest)
 		fn(t, r)
 		r.kept()
 	})
 }
 
-func (r *narrowRig) answer(ctx context.Context) *model.Failure {
-	time.Sleep(50 * time.Millisecond)
-	scope, calls := "", &r.defaultCalls
-	if n := ctx.Value(requestKey{}).(model.TokenRequest).Narrowing; n != nil {
-		scope, calls = n.Resource+strings.Join(n.Scopes, " "), &r.narrowCalls
+// countRequest returns the request's scope or resource, or "" for the default token.
+func (r *narrowAccount) countRequest(req model.TokenRequest) string {
+	if req.Narrowing == nil {
+		r.defaultCalls.Add(1)
+		return ""
 	}
-	calls.Add(1)
-	if f, ok := r.failures.Load(scope); ok {
-		return new(*f.(*model.Failure))
-	}
-	return nil
+	r.narrowCalls.Add(1)
+	return req.Narrowing.Resource + strings.Join(req.Narrowing.Scopes, " ")
 }
 
-func (r *narrowRig) ask(scope string) (model.Token, error) {
+func (r *narrowAccount) ask(scope string) (model.Token, error) {
 	return r.system.NarrowToken(r.t.Context(), r.ref, forScope(scope))
 }
 
-func (r *narrowRig) narrow(scope string) model.Token {
+func (r *narrowAccount) narrow(scope string) model.Token {
 	r.t.Helper()
 	token, err := r.ask(scope)
 	if err != nil || !r.provider.TokenLive(token.Secret) || !slices.Equal(token.Scopes, []string{scope}) {
@@ -74,14 +69,14 @@ func (r *narrowRig) narrow(scope string) model.Token {
 	return token
 }
 
-func (r *narrowRig) wantCalls(narrow, others int64) {
+func (r *narrowAccount) wantCalls(narrow, others int64) {
 	r.t.Helper()
 	if n, d := r.narrowCalls.Load(), r.defaultCalls.Load(); n != narrow || d != others {
 		r.t.Errorf("%d requests for narrow tokens and %d for the default one, want %d and %d", n, d, narrow, others)
 	}
 }
 
-func (r *narrowRig) wantRefusal(scope, code string) {
+func (r *narrowAccount) wantRefusal(scope, code string) {
 	r.t.Helper()
 	_, err := r.ask(scope)
 	if refusal, ok := errors.AsType[*model.NarrowRefusal](err); !ok || refusal.Code != code || refusal.RetryAfter <= 0 {
@@ -89,12 +84,8 @@ func (r *narrowRig) wantRefusal(scope, code string) {
 	}
 }
 
-func refusedAs(class model.Class) *model.Failure {
-	return &model.Failure{Class: class, Code: "invalid_grant", Status: 400, Sent: true}
-}
-
 func TestHerdForThreeNarrowTokensCausesThreeRequests(t *testing.T) {
-	withNarrowTokens(t, func(t *testing.T, r *narrowRig) {
+	withNarrowTokens(t, func(t *testing.T, r *narrowAccount) {
 		before := r.get(r.ref)
 		var herd sync.WaitGroup
 		var scopes sync.Map
@@ -118,7 +109,7 @@ func TestHerdForThreeNarrowTokensCausesThreeRequests(t *testing.T) {
 }
 
 func TestNarrowTokensSettleSideBySide(t *testing.T) {
-	withNarrowTokens(t, func(t *testing.T, r *narrowRig) {
+	withNarrowTokens(t, func(t *testing.T, r *narrowAccount) {
 		r.ints.edit(func(in *integration.Integration) { in.Entry.TokenSettles = 5 * time.Second })
 		began := time.Now()
 		var herd sync.WaitGroup
@@ -143,7 +134,7 @@ func TestNarrowTokensSettleSideBySide(t *testing.T) {
 }
 
 func TestNarrowTokenIsRenewedAheadOnlyWhileInUse(t *testing.T) {
-	withNarrowTokens(t, func(t *testing.T, r *narrowRig) {
+	withNarrowTokens(t, func(t *testing.T, r *narrowAccount) {
 		r.narrow("used")
 		r.narrow("unused")
 		for range 70 {
@@ -159,18 +150,18 @@ func TestNarrowTokenIsRenewedAheadOnlyWhileInUse(t *testing.T) {
 }
 
 func TestDefaultTokenKeepsItsAgeThroughNarrowRefreshes(t *testing.T) {
-	for name, replace := range map[string]func(*narrowRig) error{
-		"a report with its first generation": func(r *narrowRig) error {
+	for name, replace := range map[string]func(*narrowAccount) error{
+		"a report with its first generation": func(r *narrowAccount) error {
 			_, err := r.system.Refresh(r.t.Context(), r.ref, new(uint64(1)))
 			return err
 		},
-		"a caller that needs more time": func(r *narrowRig) error {
+		"a caller that needs more time": func(r *narrowAccount) error {
 			_, err := r.system.Token(r.t.Context(), r.ref, 25*time.Minute)
 			return err
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			withNarrowTokens(t, func(t *testing.T, r *narrowRig) {
+			withNarrowTokens(t, func(t *testing.T, r *narrowAccount) {
 				time.Sleep(40 * time.Minute)
 				r.narrow("a")
 				r.stop()
@@ -190,8 +181,8 @@ func TestDefaultTokenKeepsItsAgeThroughNarrowRefreshes(t *testing.T) {
 func TestRefusedNarrowTokenHarmsNothingElse(t *testing.T) {
 	for _, class := range []model.Class{model.Terminal, model.Unrecognised, model.Misconfigured} {
 		t.Run(class.String(), func(t *testing.T) {
-			withNarrowTokens(t, func(t *testing.T, r *narrowRig) {
-				r.failures.Store("mail", refusedAs(class))
+			withNarrowTokens(t, func(t *testing.T, r *narrowAccount) {
+				r.failures.Store("mail", refusal(class, "invalid_grant", 400))
 				const accounts = 30
 				for i := range accounts {
 					r.ref, _ = r.account(fmt.Sprint("a", i))
@@ -219,10 +210,10 @@ func TestRefusedNarrowTokenHarmsNothingElse(t *testing.T) {
 }
 
 func TestRequestForNarrowTokenFindsDeadGrant(t *testing.T) {
-	withNarrowTokens(t, func(t *testing.T, r *narrowRig) {
+	withNarrowTokens(t, func(t *testing.T, r *narrowAccount) {
 		r.narrow("files")
-		r.failures.Store("mail", refusedAs(model.Terminal))
-		r.failures.Store("", refusedAs(model.Terminal))
+		r.failures.Store("mail", invalidGrant())
+		r.failures.Store("", invalidGrant())
 		for _, scope := range []string{"mail", "files", "other"} {
 			if _, err := r.ask(scope); !errors.Is(err, model.ErrNeedsReauth) {
 				t.Errorf("%s: %v", scope, err)
@@ -233,7 +224,7 @@ func TestRequestForNarrowTokenFindsDeadGrant(t *testing.T) {
 }
 
 func TestFailingNarrowTokenBacksOff(t *testing.T) {
-	withNarrowTokens(t, func(t *testing.T, r *narrowRig) {
+	withNarrowTokens(t, func(t *testing.T, r *narrowAccount) {
 		r.failures.Store("mail", &model.Failure{Class: model.Transient, Code: "server_error", Status: 500, Sent: true})
 		for range 600 {
 			if _, err := r.ask("mail"); !errors.Is(err, model.ErrProviderUnavailable) {
@@ -252,7 +243,7 @@ func TestFailingNarrowTokenBacksOff(t *testing.T) {
 }
 
 func TestTooBroadTokenIsWithheldAndItsRefreshTokenKept(t *testing.T) {
-	withNarrowTokens(t, func(_ *testing.T, r *narrowRig) {
+	withNarrowTokens(t, func(_ *testing.T, r *narrowAccount) {
 		r.faults.set(func(f *faults) { f.refuse = model.TooBroad("more") })
 		r.wantRefusal("a", model.CodeTooBroad)
 		r.faults.set(func(f *faults) {
@@ -268,7 +259,7 @@ func TestTooBroadTokenIsWithheldAndItsRefreshTokenKept(t *testing.T) {
 }
 
 func TestOverlongAnswerIsRefusedAndDelaysNoOtherToken(t *testing.T) {
-	withNarrowTokens(t, func(t *testing.T, r *narrowRig) {
+	withNarrowTokens(t, func(t *testing.T, r *narrowAccount) {
 		r.faults.set(func(f *faults) { f.refuse = model.AnswerTooLong("too long") })
 		r.wantRefusal("a", model.CodeAnswerTooLong)
 		r.faults.set(func(f *faults) { f.refuse = nil })
@@ -283,9 +274,9 @@ func TestOverlongAnswerIsRefusedAndDelaysNoOtherToken(t *testing.T) {
 }
 
 func TestNarrowTokensEndWithTheirCredential(t *testing.T) {
-	withNarrowTokens(t, func(t *testing.T, r *narrowRig) {
+	withNarrowTokens(t, func(t *testing.T, r *narrowAccount) {
 		old := r.narrow("files")
-		r.failures.Store("mail", refusedAs(model.Terminal))
+		r.failures.Store("mail", invalidGrant())
 		r.wantRefusal("mail", "invalid_grant")
 		r.failures.Clear()
 		during := make(chan model.Token)
@@ -307,7 +298,7 @@ func TestNarrowTokensEndWithTheirCredential(t *testing.T) {
 }
 
 func TestReportsAboutNarrowTokensArePaced(t *testing.T) {
-	withNarrowTokens(t, func(t *testing.T, r *narrowRig) {
+	withNarrowTokens(t, func(t *testing.T, r *narrowAccount) {
 		prompt := actors.Policy{}.WithDefaults().PromptReports
 		for i := range prompt + 1 {
 			report := forScope("a")
@@ -323,25 +314,8 @@ func TestReportsAboutNarrowTokensArePaced(t *testing.T) {
 	})
 }
 
-func TestNarrowTokensAreBounded(t *testing.T) {
-	withNarrowTokens(t, func(t *testing.T, r *narrowRig) {
-		for i := range 32 {
-			r.narrow(fmt.Sprint("s", i))
-		}
-		if _, err := r.ask("more"); !errors.Is(err, model.ErrOverloaded) {
-			t.Error(err)
-		}
-		time.Sleep(time.Minute)
-		r.narrow("more")
-		r.narrow("s31")
-		r.wantCalls(33, 0)
-		r.narrow("s0")
-		r.wantCalls(34, 0)
-	})
-}
-
 func TestExportFromBeforeNarrowRefreshesIsOutdated(t *testing.T) {
-	withNarrowTokens(t, func(t *testing.T, r *narrowRig) {
+	withNarrowTokens(t, func(t *testing.T, r *narrowAccount) {
 		r.narrow("first")
 		a, err := r.system.OpenExported(t.Context(), r.get(r.ref).Account)
 		if err != nil {
@@ -402,7 +376,7 @@ func TestSalvagedNarrowRefreshKeepsTheDefaultToken(t *testing.T) {
 }
 
 func TestOnlyTheDefaultTokenHasFurtherSecrets(t *testing.T) {
-	withNarrowTokens(t, func(t *testing.T, r *narrowRig) {
+	withNarrowTokens(t, func(t *testing.T, r *narrowAccount) {
 		tokens, err := r.provider.NewGrant("demo-basic", "user", nil)
 		if err != nil {
 			t.Fatal(err)

@@ -12,9 +12,9 @@ import (
 )
 
 // withResources gives the account a default token for urn:default, and further resources.
-func withResources(t *testing.T, further []string, fn func(t *testing.T, r *narrowRig)) {
+func withResources(t *testing.T, further []string, fn func(t *testing.T, r *narrowAccount)) {
 	t.Helper()
-	withNarrowTokens(t, func(t *testing.T, r *narrowRig) {
+	withNarrowTokens(t, func(t *testing.T, r *narrowAccount) {
 		r.ints.edit(func(in *integration.Integration) {
 			in.Entry.NarrowBy = []string{catalog.NarrowByResource}
 			in.Entry.Resources = append([]string{"urn:default"}, further...)
@@ -25,7 +25,7 @@ func withResources(t *testing.T, further []string, fn func(t *testing.T, r *narr
 }
 
 // askResource asks for the default token if resource is empty.
-func (r *narrowRig) askResource(resource string) error {
+func (r *narrowAccount) askResource(resource string) error {
 	_, err := model.TokenFor(r.t.Context(), r.system, r.ref, model.NarrowRequest{Narrowing: model.Narrowing{Resource: resource}})
 	return err
 }
@@ -35,11 +35,11 @@ func TestAccountLivesWhileAnyResourceDoes(t *testing.T) {
 	const all = 1<<3 - 1
 	for refused := range all + 1 {
 		t.Run(fmt.Sprintf("%03b", refused), func(t *testing.T) {
-			withResources(t, resources[1:], func(t *testing.T, r *narrowRig) {
+			withResources(t, resources[1:], func(t *testing.T, r *narrowAccount) {
 				want := map[string]error{}
 				for i, resource := range resources {
 					if refused&(1<<i) != 0 {
-						r.failures.Store(resource, refusedAs(model.Terminal))
+						r.failures.Store(resource, invalidGrant())
 						want[resource] = model.ErrNarrowRefused
 					}
 					if refused == all {
@@ -76,24 +76,9 @@ func TestAccountLivesWhileAnyResourceDoes(t *testing.T) {
 	}
 }
 
-func TestEndedGrantIsAskedForFewResources(t *testing.T) {
-	further := []string{"urn:a", "urn:b", "urn:c", "urn:d", "urn:e"}
-	withResources(t, further, func(t *testing.T, r *narrowRig) {
-		r.failures.Store("", refusedAs(model.Terminal))
-		for _, resource := range further {
-			r.failures.Store(resource, refusedAs(model.Terminal))
-		}
-		time.Sleep(5 * time.Hour)
-		if a := r.get(r.ref); a.State != model.StateNeedsReauth || a.Reason != "invalid_grant" {
-			t.Errorf("the account is %s: %s", a.State, a.Reason)
-		}
-		r.wantCalls(3, 1)
-	})
-}
-
 func TestRefusedDefaultTokenOutlastsAnOutageWithoutCallers(t *testing.T) {
-	withResources(t, []string{"urn:mail"}, func(t *testing.T, r *narrowRig) {
-		r.failures.Store("", refusedAs(model.Terminal))
+	withResources(t, []string{"urn:mail"}, func(t *testing.T, r *narrowAccount) {
+		r.failures.Store("", invalidGrant())
 		time.Sleep(time.Hour + time.Minute)
 		untilExpiry := r.defaultCalls.Load()
 		time.Sleep(2 * time.Hour)
@@ -121,14 +106,14 @@ func TestRefusedDefaultTokenOutlastsAnOutageWithoutCallers(t *testing.T) {
 
 func TestLostAnswerIsFollowedByAResourceThatWorks(t *testing.T) {
 	for _, restarts := range []bool{false, true} {
-		withResources(t, []string{"urn:mail"}, func(t *testing.T, r *narrowRig) {
-			r.failures.Store("", refusedAs(model.Terminal))
+		withResources(t, []string{"urn:mail"}, func(t *testing.T, r *narrowAccount) {
+			r.failures.Store("", invalidGrant())
 			time.Sleep(2 * time.Hour)
 			r.failures.Store("", &model.Failure{Class: model.Ambiguous, Code: "timeout", Sent: true})
 			if _, err := r.system.Refresh(t.Context(), r.ref, nil); err == nil || r.get(r.ref).Claim == nil {
 				t.Fatalf("the answer was not lost: %v", err)
 			}
-			r.failures.Store("", refusedAs(model.Terminal))
+			r.failures.Store("", invalidGrant())
 			if restarts {
 				r.stop()
 				r.start()

@@ -2,7 +2,4 @@
 
 package actors_test
 
-const (
-	raceEnabled = false
-	shards      = 4
-)
+const raceEnabled = false

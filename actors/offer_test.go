@@ -14,6 +14,7 @@ import (
 
 	"github.com/grantd/grantd/actors"
 	"github.com/grantd/grantd/bench/strict"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -311,7 +312,7 @@ func TestAnswerIsOfferedUntilItIsTaken(t *testing.T) {
 // has the answer is the last to come back.
 func TestGraceThatIsOverForgivesNothing(t *testing.T) {
 	inPair(t, func(t *testing.T, p *pair) {
-		p.ints.in.Entry.RefreshReuseGrace = 10 * time.Minute
+		p.ints.edit(func(in *integration.Integration) { in.Entry.RefreshReuseGrace = 10 * time.Minute })
 		ref, grant := p.account("crm")
 		letGo, _ := p.standAt(actors.PointSettling, ref)
 		old := p.members["n1"]

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/cluster/ring"
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -21,7 +21,7 @@ func (r *rig) storeSealedAs(in model.Import, field model.Field) {
 	label.Field = field
 	var err error
 	if rec.Credential.AccessToken, err = (labels{&r.faults}).Seal(r.t.Context(), label, model.TokenOf(in.Credential).Secret); err == nil {
-		_, err = r.host.Store(ring.ShardOf(in.Ref, shards)).Commit(r.t.Context(), model.Change{Ref: in.Ref, After: rec})
+		_, err = r.host.Store(shardOf(in.Ref)).Commit(r.t.Context(), model.Change{Ref: in.Ref, After: rec})
 	}
 	if err != nil {
 		r.t.Fatal(err)
@@ -30,7 +30,9 @@ func (r *rig) storeSealedAs(in model.Import, field model.Field) {
 
 func TestImportMendsOnlyValuesThatAnEarlierVersionStoredRaw(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
-		r.ints.in.Entry.ValueRules = catalog.ValueRules{ConnectBy: catalog.ByValues, Inputs: []catalog.Input{{Name: "api_key", Title: "API key", Secret: true}}}
+		r.ints.edit(func(in *integration.Integration) {
+			in.Entry.ValueRules = catalog.ValueRules{ConnectBy: catalog.ByValues, Inputs: []catalog.Input{{Name: "api_key", Title: "API key", Secret: true}}}
+		})
 		values := model.Values{"api_key": model.NewSecret("the-key")}
 		imports := map[string]func(model.Import) error{
 			"one":  func(in model.Import) error { _, _, err := r.system.Import(t.Context(), in); return err },

@@ -17,7 +17,6 @@ import (
 
 	"github.com/grantd/grantd/actors"
 	"github.com/grantd/grantd/bench/strict"
-	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -58,7 +57,7 @@ func inPair(t *testing.T, fn func(t *testing.T, p *pair)) {
 		}
 		p := &pair{
 			t: t, provider: provider, shard: newReplicated(),
-			ints: &integrations{in: integration.Integration{ID: "demo", Spec: integration.Spec{Provider: "demo"}, Version: 1}},
+			ints: newIntegrations(),
 		}
 		p.members = map[string]*member{}
 		for _, name := range []string{"n1", "n2"} {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/grantd/grantd/actors"
 	"github.com/grantd/grantd/bench/strict"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/storage"
 )
@@ -229,7 +230,7 @@ func TestAnswerIsSafeBeforeItsLifetimeIsAskedFor(t *testing.T) {
 
 func TestNothingIsSentForADisconnectedAccount(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
-		r.ints.in.Entry.RateLimit.Concurrency = 1
+		r.ints.edit(func(in *integration.Integration) { in.Entry.RateLimit.Concurrency = 1 })
 		ref, _ := r.account("crm")
 		other, _ := r.account("other")
 		begun, release := r.holdCalls()

@@ -16,6 +16,7 @@ import (
 	"github.com/grantd/grantd/actors"
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/storage/storagetest"
 )
@@ -363,11 +364,11 @@ func rotate(t *testing.T, provider *strict.Provider, ints *integrations, rotatio
 	if err := provider.PutClient(client); err != nil {
 		t.Fatal(err)
 	}
-	ints.mu.Lock()
-	defer ints.mu.Unlock()
-	ints.in.Entry.RefreshRotation, ints.in.Entry.RefreshReuseGrace = catalog.Rotating, grace
+	ints.edit(func(in *integration.Integration) {
+		in.Entry.RefreshRotation, in.Entry.RefreshReuseGrace = catalog.Rotating, grace
+	})
 	if rotation == strict.RotationStatic {
-		ints.in.Entry.RefreshRotation = catalog.Static
+		ints.edit(func(in *integration.Integration) { in.Entry.RefreshRotation = catalog.Static })
 	}
 }
 

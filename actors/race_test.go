@@ -9,7 +9,4 @@ package actors_test
 //
 // Go 1.26 sometimes crashes in the race detector (raceacquirectx, racereleasemergeg) when
 // timers of a bubble fire on two processors at once. TestMain therefore allows only one.
-const (
-	raceEnabled = true
-	shards      = 2
-)
+const raceEnabled = true

@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/cluster/ring"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -36,7 +35,7 @@ func TestAccountIsRemovedOnceNothingOfItIsAlive(t *testing.T) {
 		if r.provider.GrantAlive(tok.Grant) {
 			t.Error("the grant lives")
 		}
-		store := r.host.Shard(ring.ShardOf(ref, shards))
+		store := r.host.Shard(shardOf(ref))
 		if _, err := r.system.Account(t.Context(), ref); !errors.Is(err, model.ErrNotFound) {
 			t.Errorf("the account: %v", err)
 		}

@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/cluster/ring"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -47,7 +46,7 @@ func TestOnlyTheOwnerAnswersReadsOfAnAccount(t *testing.T) {
 		if h, err := r.system.History(t.Context(), ref, 0, 10); err != nil || h.Replica || r.get(ref).Replica {
 			t.Errorf("the owner's answers are marked as a replica's, or %v", err)
 		}
-		r.system.Yield(int(ring.ShardOf(ref, shards)))
+		r.system.Yield(int(shardOf(ref)))
 		if _, err := r.system.Account(t.Context(), ref); !errors.Is(err, model.ErrNotOwner) {
 			t.Errorf("account: %v", err)
 		}

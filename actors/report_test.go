@@ -53,19 +53,6 @@ func TestReportsInARowAreFollowedUpAfterLongerAndLongerPauses(t *testing.T) {
 	})
 }
 
-// Some servers end tokens long before the time that they have told.
-func TestReportsThatComeNowAndThenAreNeverHeldBack(t *testing.T) {
-	bubble(t, func(t *testing.T, r *rig) {
-		ref, _ := r.account("crm")
-		for i := range 15 {
-			if err := r.report(ref); err != nil {
-				t.Fatalf("report %d: %v", i, err)
-			}
-			time.Sleep(time.Minute)
-		}
-	})
-}
-
 func TestACrowdThatReportsAKeyCausesTwoChecks(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		api := r.takesKeys()

@@ -9,6 +9,7 @@ import (
 	"github.com/grantd/grantd/actors"
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -144,10 +145,10 @@ func TestACloneWaitsForTheOlderProcessOnlyOnce(t *testing.T) {
 // briefly imports a grant whose access token ends in a moment.
 func (r *rig) briefly(id string, facts func(*catalog.Provider)) model.Ref {
 	r.t.Helper()
-	r.ints.mu.Lock()
-	r.ints.in.Entry.RefreshRotation = catalog.Rotating
-	facts(&r.ints.in.Entry)
-	r.ints.mu.Unlock()
+	r.ints.edit(func(in *integration.Integration) {
+		in.Entry.RefreshRotation = catalog.Rotating
+		facts(&in.Entry)
+	})
 	tok := r.newGrant()
 	in := importOf(tok.RefreshToken)
 	in.Ref.ID, in.Credential, in.ExpiresAt = id, withAccessToken(in, tok.AccessToken), time.Now().Add(1500*time.Millisecond)

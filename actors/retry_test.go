@@ -21,7 +21,7 @@ func (r *rig) refusedCustomers(n int) (refs []model.Ref, asked func() int, end f
 		r.token(refs[i])
 	}
 	time.Sleep(10 * time.Second)
-	count, end := r.refuse(func(model.TokenRequest) *model.Failure { return refusal(model.Terminal, "invalid_grant", 400) })
+	count, end := r.refuse(func(model.TokenRequest) *model.Failure { return invalidGrant() })
 	for _, ref := range refs {
 		if _, err := r.system.Refresh(r.t.Context(), ref, nil); !errors.Is(err, model.ErrNeedsReauth) {
 			r.t.Fatalf("%s gets %v", ref, err)
@@ -84,7 +84,7 @@ func TestRefusedSecondTriesComeBackOnlyTogether(t *testing.T) {
 				}
 				time.Sleep(90 * time.Second)
 				end()
-				_, end = r.refuse(func(model.TokenRequest) *model.Failure { return refusal(model.Terminal, "invalid_grant", 400) })
+				_, end = r.refuse(func(model.TokenRequest) *model.Failure { return invalidGrant() })
 				time.Sleep(5 * time.Minute)
 				r.wantState(model.StateNeedsReauth, refs...)
 				end()
@@ -122,7 +122,7 @@ func TestAccountsComeBackAfterAMistakenRefusal(t *testing.T) {
 		"a long trouble":  {30 * time.Minute, 5 * time.Minute, func(*rig) {}},
 		"a restart":       {time.Minute, 30 * time.Second, func(r *rig) { r.stop(); r.start() }},
 		"a gateway's errors in between": {time.Second, 30 * time.Second, func(r *rig) {
-			for _, f := range []*model.Failure{refusal(model.Ambiguous, "http_502", 502), refusal(model.Terminal, "invalid_grant", 400)} {
+			for _, f := range []*model.Failure{refusal(model.Ambiguous, "http_502", 502), invalidGrant()} {
 				_, end := r.refuse(func(model.TokenRequest) *model.Failure { return f })
 				time.Sleep(15 * time.Second)
 				end()
@@ -136,7 +136,7 @@ func TestAccountsComeBackAfterAMistakenRefusal(t *testing.T) {
 			r.start()
 		}},
 		"an incident that was closed too early": {time.Second, 30 * time.Second, func(r *rig) {
-			_, end := r.refuse(func(model.TokenRequest) *model.Failure { return refusal(model.Terminal, "invalid_grant", 400) })
+			_, end := r.refuse(func(model.TokenRequest) *model.Failure { return invalidGrant() })
 			r.stop()
 			r.ints.edit(func(in *integration.Integration) { in.Incident.ClosedAt = time.Now() })
 			r.start()

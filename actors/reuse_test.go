@@ -7,6 +7,7 @@ import (
 
 	"github.com/grantd/grantd/actors"
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -42,9 +43,7 @@ func TestRefreshTokenThatMayBeSpentIsPresentedOnlyWhereItHurtsNobody(t *testing.
 	} {
 		t.Run(name, func(t *testing.T) {
 			crashAt(t, tc.at, func(t *testing.T, r *rig, ref model.Ref) {
-				r.ints.mu.Lock()
-				r.ints.in.Entry.RefreshReuseEnds = tc.ends
-				r.ints.mu.Unlock()
+				r.ints.edit(func(in *integration.Integration) { in.Entry.RefreshReuseEnds = tc.ends })
 				r.faults.set(func(f *faults) { f.active = tc.active })
 				if tc.other {
 					r.shared("globex")

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/bench/strict"
-	"github.com/grantd/grantd/cluster/ring"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
@@ -19,7 +18,7 @@ import (
 // pending are the grants of an account's shard that are still to be revoked.
 func (r *rig) pending(ref model.Ref) []model.Revocation {
 	r.t.Helper()
-	all, err := r.host.Shard(ring.ShardOf(ref, shards)).Revocations(model.Due{}, 100)
+	all, err := r.host.Shard(shardOf(ref)).Revocations(model.Due{}, 100)
 	if err != nil {
 		r.t.Fatal(err)
 	}
@@ -351,7 +350,7 @@ func TestProviderThatHangsDoesNotDelayTheRevocationsOfOthers(t *testing.T) {
 		r.stop()
 		r.ints.others = []integration.Integration{{ID: "slow", Spec: integration.Spec{Provider: "slow"}, Version: 1}}
 		r.start()
-		hanging, others := r.accounts("slow", times(1600), time.Hour), r.accounts("demo", 8, time.Hour)
+		hanging, others := r.accounts("slow", times(400*shards), time.Hour), r.accounts("demo", 8, time.Hour)
 		r.faults.set(func(f *faults) {
 			f.revoke = func(ctx context.Context) error {
 				if ctx.Value(requestKey{}).(model.TokenRequest).Integration == "slow" {

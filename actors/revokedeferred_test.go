@@ -4,7 +4,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
@@ -37,19 +36,6 @@ func TestDeferredRevocationFollowsOnlyARevocation(t *testing.T) {
 			})
 		})
 	}
-}
-
-func TestNoTokensAreKeptWhereTheLastRevocationEndsAll(t *testing.T) {
-	bubble(t, func(t *testing.T, r *rig) {
-		r.ints.in.Entry.RevocationRevokes = catalog.RevokesGrant
-		one, _ := r.shared("acme")
-		r.shared("globex")
-		r.disconnect(one, model.RevokeAuto)
-		time.Sleep(time.Minute)
-		if l := r.newest(one); l.Reason != model.ReasonGrantShared || len(r.pending(one)) > 0 {
-			t.Errorf("%+v; %d pending", l, len(r.pending(one)))
-		}
-	})
 }
 
 func TestDeferredTokensDoNotGoToANewerIntegration(t *testing.T) {

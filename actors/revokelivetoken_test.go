@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/bench/strict"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -14,7 +15,7 @@ import (
 // is over. It counts what it was asked.
 func (r *rig) liveOnly(first strict.Tokens) (asked *atomic.Int32) {
 	asked = new(atomic.Int32)
-	r.ints.in.Entry.RevocationTakes = "access_token"
+	r.ints.edit(func(in *integration.Integration) { in.Entry.RevocationTakes = "access_token" })
 	r.faults.set(func(f *faults) {
 		f.revoke = func(ctx context.Context) error {
 			asked.Add(1)
@@ -126,7 +127,7 @@ func TestARefreshUnderWayIsNotRepeatedToRevoke(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
-				r.ints.in.Entry.RefreshRotation = "rotating"
+				r.ints.edit(func(in *integration.Integration) { in.Entry.RefreshRotation = "rotating" })
 				ref, tok := r.account("crm")
 				r.liveOnly(tok)
 				if tc.drop {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -31,10 +32,12 @@ type consenter struct{ person, integration string }
 // newConsentBook has the entry say that a revocation has a reach, which may be empty.
 func newConsentBook(r *rig, reach string, rotation catalog.Rotation) *consentBook {
 	b := &consentBook{rig: r, revokesAll: reach == catalog.RevokesGrant, living: make(map[string]consenter)}
-	r.ints.in.Entry.RevocationRevokes = reach
-	r.ints.in.Entry.RevokeReplacedGrants = true
-	r.ints.in.Entry.RefreshRotation = rotation
-	other := r.ints.in
+	r.ints.edit(func(in *integration.Integration) {
+		in.Entry.RevocationRevokes = reach
+		in.Entry.RevokeReplacedGrants = true
+		in.Entry.RefreshRotation = rotation
+	})
+	other := *r.ints.in
 	other.ID = "other"
 	r.ints.others = append(r.ints.others, other)
 	r.faults.set(func(f *faults) { f.revoke = b.revoke })
@@ -103,7 +106,7 @@ func TestAGrantOnWhichTheAccountMayRestStaysUntilTheDisconnect(t *testing.T) {
 	ada, bea := consenter{"ada", "demo"}, consenter{"bea", "demo"}
 	for name, story := range map[string]func(*consentBook){
 		"the entry does not allow an early revocation": func(b *consentBook) {
-			b.ints.in.Entry.RevokeReplacedGrants = false
+			b.ints.edit(func(in *integration.Integration) { in.Entry.RevokeReplacedGrants = false })
 			b.link(b.consent(ref, bea))
 			b.link(b.consent(ref, bea))
 		},
@@ -244,7 +247,7 @@ func TestWhatBecomesOfAReplacedGrant(t *testing.T) {
 func TestCapCountsReplacedGrants(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		b := newConsentBook(r, "", "static")
-		r.ints.in.Entry.TokenCap = 5
+		r.ints.edit(func(in *integration.Integration) { in.Entry.TokenCap = 5 })
 		b.link(b.consent(model.Ref{Tenant: "acme", ID: "reports"}, consenter{"ada", "demo"}))
 		var warned []bool
 		for range 4 {

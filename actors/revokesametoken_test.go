@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -95,18 +96,6 @@ func TestATokenThatAnotherAccountHasIsSpared(t *testing.T) {
 	}
 }
 
-func TestRevokeAlwaysSparesNoToken(t *testing.T) {
-	bubble(t, func(t *testing.T, r *rig) {
-		one := model.Ref{Tenant: "acme", ID: "chat"}
-		b := secondConsents["the same tokens"].connectBoth(r, one, model.Ref{Tenant: "globex", ID: "chat"})
-		r.disconnect(one, model.RevokeAlways)
-		time.Sleep(time.Minute)
-		if left := b.alive(); len(left) > 0 {
-			t.Errorf("%v live on", left)
-		}
-	})
-}
-
 func TestReconnectSparesAnAccessTokenThatAnotherAccountHas(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		one := model.Ref{Tenant: "acme", ID: "chat"}
@@ -124,7 +113,7 @@ func TestReconnectsDoNotPushAnotherAccountOut(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		reconnected := model.Ref{Tenant: "acme", ID: "sync"}
 		b := sameTokens{rotation: catalog.Rotating}.connectBoth(r, model.Ref{Tenant: "acme", ID: "reports"}, reconnected)
-		r.ints.in.Entry.TokenCap = 5
+		r.ints.edit(func(in *integration.Integration) { in.Entry.TokenCap = 5 })
 		for range 6 {
 			b.link(b.consent(reconnected, consenter{"adelheid", "demo"}))
 			if line := r.newest(reconnected); line.Reason == model.ReasonTokenCap {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/grantd/grantd/actors"
 	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -31,7 +32,7 @@ func TestATokenIsNotRevokedWhileAnInactiveAccountMayNeedIt(t *testing.T) {
 	holders := map[string]func(*consentBook){
 		"waits in an incident": func(b *consentBook) {
 			b.link(b.consent(other, ada))
-			b.refuse(func(model.TokenRequest) *model.Failure { return refusal(model.Terminal, "invalid_grant", 400) })
+			b.refuse(func(model.TokenRequest) *model.Failure { return invalidGrant() })
 			time.Sleep(10 * time.Second)
 			if _, err := b.system.Refresh(b.t.Context(), other, nil); !errors.Is(err, model.ErrNeedsReauth) {
 				b.t.Fatalf("the refresh returns %v", err)
@@ -68,7 +69,7 @@ func TestATokenIsNotRevokedWhileAnInactiveAccountMayNeedIt(t *testing.T) {
 				t.Run(holderName+"/"+storyName+"/"+string(rotation), func(t *testing.T) {
 					bubble(t, func(t *testing.T, r *rig) {
 						b := newConsentBook(r, catalog.RevokesToken, rotation)
-						b.ints.in.Entry.RevokeReplacedGrants = early
+						b.ints.edit(func(in *integration.Integration) { in.Entry.RevokeReplacedGrants = early })
 						b.repeats = true
 						hold(b)
 						story(b)
@@ -99,7 +100,7 @@ func TestADisconnectLeavesASharedTokenToAnAccountThatMayComeBack(t *testing.T) {
 				b.repeats = repeats
 				b.link(b.consent(other, consenter{"ada", "demo"}))
 				b.link(b.consent(ref, consenter{"ada", "demo"}))
-				r.refuse(func(model.TokenRequest) *model.Failure { return refusal(model.Terminal, "invalid_grant", 400) })
+				r.refuse(func(model.TokenRequest) *model.Failure { return invalidGrant() })
 				time.Sleep(10 * time.Second)
 				if _, err := r.system.Refresh(t.Context(), other, nil); !errors.Is(err, model.ErrNeedsReauth) {
 					t.Fatalf("the refresh returns %v", err)

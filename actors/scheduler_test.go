@@ -184,7 +184,7 @@ func TestOverdueRefreshesOfAllShardsDoNotBeginAtOnce(t *testing.T) {
 // All accounts are overdue, as after an hour without the node.
 func TestScheduleIsNotReadAgainForEachFewRefreshes(t *testing.T) {
 	long(t)
-	for _, n := range []int{times(1000), times(4000)} {
+	for _, n := range []int{times(250 * shards), times(1000 * shards)} {
 		t.Run(fmt.Sprint(n), func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
 				refs := r.accounts("demo", n, 30*time.Minute)
@@ -218,7 +218,7 @@ func TestAccountsOfABrokenIntegrationAreNotReadAgainAndAgain(t *testing.T) {
 		r.stop()
 		r.ints.others = []integration.Integration{{ID: "broken", Spec: integration.Spec{Provider: "broken"}, Version: 1, Broken: true}}
 		r.start()
-		n := times(4000)
+		n := times(1000 * shards)
 		r.accounts("broken", n, 10*time.Minute)
 		others := r.accounts("demo", 8, 14*time.Minute)
 		r.faults.set(func(f *faults) {
@@ -244,24 +244,4 @@ func TestAccountsOfABrokenIntegrationAreNotReadAgainAndAgain(t *testing.T) {
 			}
 		}
 	})
-}
-
-// accounts imports grants of the strict provider into an integration.
-func (r *rig) accounts(integration string, n int, life time.Duration) (refs []model.Ref) {
-	r.t.Helper()
-	for i := range n {
-		tok, err := r.provider.NewGrant("demo-basic", "user", nil)
-		if err != nil {
-			r.t.Fatal(err)
-		}
-		ref := model.Ref{Tenant: "acme", ID: fmt.Sprint(integration, i)}
-		_, _, err = r.system.Import(r.t.Context(), model.Import{
-			Ref: ref, Integration: integration, Credential: model.OAuthGrant{AccessToken: tok.AccessToken, RefreshToken: tok.RefreshToken}, ExpiresAt: time.Now().Add(life),
-		})
-		if err != nil {
-			r.t.Fatal(err)
-		}
-		refs = append(refs, ref)
-	}
-	return refs
 }

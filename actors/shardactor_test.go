@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/cluster/ring"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -66,11 +66,11 @@ func TestNobodyIsTurnedAwayBecauseActorsMakeRoom(t *testing.T) {
 
 func TestPlaceInTheLimiterComesBackFromAShardThatIsGivenUp(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
-		r.ints.in.Entry.RateLimit.Concurrency = 1
+		r.ints.edit(func(in *integration.Integration) { in.Entry.RateLimit.Concurrency = 1 })
 		ref, _ := r.account("a0")
-		shard := ring.ShardOf(ref, shards)
+		shard := shardOf(ref)
 		other := ref
-		for i := 1; ring.ShardOf(other, shards) == shard; i++ {
+		for i := 1; shardOf(other) == shard; i++ {
 			other, _ = r.account(fmt.Sprint("a", i))
 		}
 		begun, release := r.holdCalls()

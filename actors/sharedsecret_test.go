@@ -40,7 +40,7 @@ func sharedWays() map[string]sharedWay {
 		"role":      {entered(catalog.ByLogin, generated), values, refused, 4},
 		"password":  {entered(catalog.ByLogin, typed), values, refused, 2},
 		"key":       {entered(catalog.ByValues, typed), values, refused, 2},
-		"assertion": {func(in *integration.Integration) { in.HasKey = true }, model.JWTBearer{Subject: "ada"}, refusal(model.Terminal, "invalid_grant", 400), 4},
+		"assertion": {func(in *integration.Integration) { in.HasKey = true }, model.JWTBearer{Subject: "ada"}, invalidGrant(), 4},
 	}
 }
 

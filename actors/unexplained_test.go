@@ -1,73 +1,19 @@
 package actors_test
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/cluster/ring"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
 // blocked is what a firewall answers in the provider's place.
 func blocked() *model.Failure {
 	return &model.Failure{Class: model.Unrecognised, Code: "html_answer", Status: 403, Sent: true}
-}
-
-// refuse has the provider refuse requests for which fn returns a failure, until the
-// returned function is called.
-func (r *rig) refuse(fn func(model.TokenRequest) *model.Failure) (asked func() int, end func()) {
-	var mu sync.Mutex
-	n := 0
-	r.faults.set(func(f *faults) {
-		f.call = func(ctx context.Context) *model.Failure {
-			mu.Lock()
-			defer mu.Unlock()
-			f := fn(ctx.Value(requestKey{}).(model.TokenRequest))
-			if f != nil {
-				n++
-			}
-			return f
-		}
-	})
-	asked = func() int {
-		mu.Lock()
-		defer mu.Unlock()
-		return n
-	}
-	return asked, r.freeCalls
-}
-
-// customers imports some of each tenant.
-func (r *rig) customers(tenants, each int, variables map[string]string) (refs []model.Ref) {
-	r.t.Helper()
-	for i := range tenants * each {
-		ref := model.Ref{Tenant: fmt.Sprint("tenant", i/each), ID: fmt.Sprint("crm", i%each)}
-		r.bring(ref, variables)
-		refs = append(refs, ref)
-	}
-	return refs
-}
-
-// bring imports a grant of the strict provider, and returns its refresh token.
-func (r *rig) bring(ref model.Ref, variables map[string]string) model.Secret {
-	r.t.Helper()
-	tok, err := r.provider.NewGrant("demo-basic", "user", nil)
-	if err != nil {
-		r.t.Fatal(err)
-	}
-	_, _, err = r.system.Import(r.t.Context(), model.Import{
-		Ref: ref, Integration: "demo", Credential: model.OAuthGrant{AccessToken: tok.AccessToken, RefreshToken: tok.RefreshToken},
-		ExpiresAt: time.Now().Add(tok.ExpiresIn), Variables: variables,
-	})
-	if err != nil {
-		r.t.Fatal(err)
-	}
-	return tok.RefreshToken
 }
 
 // wantAllWork fails for each account that has no live token.
@@ -287,7 +233,7 @@ func TestOldImportDoesNotReplaceTheTokenOfAGivenUpAccount(t *testing.T) {
 // about its grant, and starts the node anew.
 func (r *rig) giveUp(ref model.Ref) {
 	r.t.Helper()
-	store := r.host.Shard(ring.ShardOf(ref, shards))
+	store := r.host.Shard(shardOf(ref))
 	before, rev, err := store.Load(ref)
 	if err != nil {
 		r.t.Fatal(err)
@@ -343,7 +289,7 @@ func TestDeadGrantsOfAQuietIntegrationPauseItOnceAtMost(t *testing.T) {
 func TestFirewallOnOneOfSeveralWaysEndsNobody(t *testing.T) {
 	long(t)
 	bubble(t, func(t *testing.T, r *rig) {
-		r.ints.in.Entry.URLVariables = map[string]string{"region": "us"}
+		r.ints.edit(func(in *integration.Integration) { in.Entry.URLVariables = map[string]string{"region": "us"} })
 		works := r.customers(5, 1, map[string]string{"region": "us"})
 		var behind []model.Ref
 		for i := range 5 {

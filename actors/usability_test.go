@@ -10,15 +10,15 @@ import (
 )
 
 // withConsent gives the account a consent for urn:default and urn:mail. Its integration also lists urn:files.
-func withConsent(t *testing.T, fn func(t *testing.T, r *narrowRig)) {
+func withConsent(t *testing.T, fn func(t *testing.T, r *narrowAccount)) {
 	t.Helper()
-	withResources(t, []string{"urn:mail", "urn:files"}, func(t *testing.T, r *narrowRig) {
+	withResources(t, []string{"urn:mail", "urn:files"}, func(t *testing.T, r *narrowAccount) {
 		r.consent()
 		fn(t, r)
 	})
 }
 
-func (r *narrowRig) consent() {
+func (r *narrowAccount) consent() {
 	tokens := r.newGrant()
 	r.mustImport(model.Import{
 		Ref: r.ref, Integration: r.get(r.ref).Integration, Reauthorise: true, ExpiresAt: time.Now().Add(time.Hour),
@@ -28,7 +28,7 @@ func (r *narrowRig) consent() {
 }
 
 // wantUnusable checks the mark, and the number of events that have begun or ended a period.
-func (r *narrowRig) wantUnusable(resource string, events int) {
+func (r *narrowAccount) wantUnusable(resource string, events int) {
 	r.t.Helper()
 	a := r.get(r.ref)
 	told := slices.DeleteFunc(r.whats(r.ref), func(w model.What) bool { return w != model.WhatUnusable && w != model.WhatUsable })
@@ -38,9 +38,9 @@ func (r *narrowRig) wantUnusable(resource string, events int) {
 }
 
 func TestRefusedDefaultTokenIsReportedAndHealsWithoutCallers(t *testing.T) {
-	withConsent(t, func(t *testing.T, r *narrowRig) {
+	withConsent(t, func(t *testing.T, r *narrowAccount) {
 		told := r.toldEvents()
-		r.failures.Store("", refusedAs(model.Terminal))
+		r.failures.Store("", invalidGrant())
 		time.Sleep(2 * time.Hour)
 		r.stop()
 		r.start()
@@ -57,10 +57,10 @@ func TestRefusedDefaultTokenIsReportedAndHealsWithoutCallers(t *testing.T) {
 
 func TestRefusedDefaultTokenIsNoCauseWhileItServes(t *testing.T) {
 	for _, recovers := range []bool{true, false} {
-		withConsent(t, func(t *testing.T, r *narrowRig) {
+		withConsent(t, func(t *testing.T, r *narrowAccount) {
 			expiresAt := r.get(r.ref).Credential.ExpiresAt
 			time.Sleep(time.Minute) // in virtual time
-			r.failures.Store("", refusedAs(model.Terminal))
+			r.failures.Store("", invalidGrant())
 			r.refreshAll([]model.Ref{r.ref})
 			r.wantUnusable("", 0)
 			if recovers {
@@ -80,8 +80,8 @@ func TestRefusedDefaultTokenIsNoCauseWhileItServes(t *testing.T) {
 }
 
 func TestOnlyAConsentedResourceMakesAnAccountUnusable(t *testing.T) {
-	withResources(t, []string{"urn:mail"}, func(t *testing.T, r *narrowRig) {
-		r.failures.Store("urn:mail", refusedAs(model.Terminal))
+	withResources(t, []string{"urn:mail"}, func(t *testing.T, r *narrowAccount) {
+		r.failures.Store("urn:mail", invalidGrant())
 		_ = r.askResource("urn:mail") // Nothing says that the imported grant has it.
 		r.wantUnusable("", 0)
 		r.consent()
@@ -95,10 +95,10 @@ func TestOnlyAConsentedResourceMakesAnAccountUnusable(t *testing.T) {
 }
 
 func TestInvalidGrantIsNotReportedAsUnusable(t *testing.T) {
-	withConsent(t, func(t *testing.T, r *narrowRig) {
+	withConsent(t, func(t *testing.T, r *narrowAccount) {
 		told := r.toldEvents()
-		r.failures.Store("", refusedAs(model.Terminal))
-		r.failures.Store("urn:mail", refusedAs(model.Terminal))
+		r.failures.Store("", invalidGrant())
+		r.failures.Store("urn:mail", invalidGrant())
 		_ = r.askResource("urn:mail")
 		if got := told(); !slices.Equal(got, []model.EventType{model.EventAuthError}) {
 			t.Errorf("the events are %v", got)
@@ -108,7 +108,7 @@ func TestInvalidGrantIsNotReportedAsUnusable(t *testing.T) {
 
 func TestHeldMarkEndsWithoutCallsAndAfterARestart(t *testing.T) {
 	for _, restart := range []bool{false, true} {
-		withResources(t, nil, func(t *testing.T, r *narrowRig) {
+		withResources(t, nil, func(t *testing.T, r *narrowAccount) {
 			r.ref = model.Ref{Tenant: r.ref.Tenant, ID: "key"} // No refresh commits anything for it.
 			r.mustImport(model.Import{Ref: r.ref, Integration: r.get(model.Ref{Tenant: r.ref.Tenant, ID: "crm"}).Integration, Credential: model.APIKey{Key: model.NewSecret("the-key")}})
 			note := func(seen model.Calls) {
