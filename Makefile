@@ -149,7 +149,7 @@ soak-packages: ## run the random tests beside the code with many seeds
 	$(GO) test -count 1 -timeout 2h -run TestTablesOfFrameworks ./internal/moving/accountfile -tables.seeds 500
 	$(GO) test -count 1 -timeout 2h -run TestDamageAnywhere ./storage -damage.places 100 -damage.seed $(FIRST)
 	$(GO) test -count 1 -run TestCrashInAnyStepOfAReplacement ./cluster/consensus -replacement.seed $(FIRST)
-	$(GO) test -count 1 -timeout 2h -run TestWhatWasEndedStaysEnded ./internal/node -ending.seeds $(SEEDS)
+	$(GO) test -count 1 -timeout 2h -run TestWhatWasEndedStaysEnded ./internal/registry/scenarios -ending.seeds $(SEEDS)
 	$(GO) test -count 1 -timeout 2h -run TestEveryWayIn ./internal/node -waysin.first $(FIRST) -waysin.seeds 1000
 	$(GO) test -count 1 -timeout 2h -run TestEveryWayIn ./internal/node -waysin.first $(FIRST) -waysin.seeds 1000 -waysin.nodes 3
 	$(GO) test -count 1 -run TestEntriesReadForEachAccount ./actors/schedule -backlog.entries 1000000

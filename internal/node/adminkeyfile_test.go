@@ -1,7 +1,6 @@
 package node_test
 
 import (
-	"log/slog"
 	"net/http"
 	"os"
 	"testing"
@@ -9,12 +8,13 @@ import (
 
 	"github.com/grantd/grantd/internal/config"
 	"github.com/grantd/grantd/internal/node"
+	"github.com/grantd/grantd/internal/node/nodetest"
 )
 
 // TestAnOldAdminKeyFileBringsNoOldKeyBack restarts a node of a cluster several times. Its key
 // file is lost, then replaced, then the old file is put back by mistake, and then on purpose.
 func TestAnOldAdminKeyFileBringsNoOldKeyBack(t *testing.T) {
-	slow(t)
+	nodetest.Slow(t)
 	c := onSockets(t)["n1"]
 	c.Cluster.BootstrapExpect, c.Cluster.Join, c.HTTP.Drain = 1, nil, 0
 	const other = "the-other-admin-key-of-this-test"
@@ -33,8 +33,8 @@ func TestAnOldAdminKeyFileBringsNoOldKeyBack(t *testing.T) {
 		if err := os.WriteFile(c.Auth.AdminKeyFile, []byte(step.file), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		var log journal // raft can write a last line after the node has ended
-		n, err := node.Start(within(t, time.Minute), node.Options{Config: c, Version: "test", Logger: slog.New(slog.NewTextHandler(&log, nil))})
+		var log nodetest.Log // raft can write a last line after the node has ended
+		n, err := node.Start(nodetest.Within(t, time.Minute), node.Options{Config: c, Version: "test", Logger: log.Logger()})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -53,10 +53,10 @@ func TestAnOldAdminKeyFileBringsNoOldKeyBack(t *testing.T) {
 			}
 			_ = resp.Body.Close()
 		}
-		if err := n.Close(within(t, 30*time.Second)); err != nil {
+		if err := n.Close(nodetest.Within(t, 30*time.Second)); err != nil {
 			t.Fatal(err)
 		}
-		if log.count(step.log) == 0 {
+		if log.Count(step.log) == 0 {
 			t.Errorf("%s: no %q in the log", step.what, step.log)
 		}
 	}

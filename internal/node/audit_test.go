@@ -17,9 +17,7 @@ const lostAtMost = time.Second
 func TestAuditLogOutlivesItsWriter(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		c := nodetest.New(t, nodetest.Options{})
-		c.Start("n1", "n2", "n3")
-		c.Balance()
+		c := nodetest.Start(t, nodetest.Options{})
 		const n = 2000
 		began, victim := time.Now(), c.Core("n1")
 		for i := range n {
@@ -30,7 +28,7 @@ func TestAuditLogOutlivesItsWriter(t *testing.T) {
 		c.Kill("n1")
 		// Until there are new leaders, a follower answers, which may not have applied the last entries.
 		c.Await(time.Minute, "new owners", func() bool { return owned(c, 4, "n1") })
-		awaitMetaLeader(c)
+		c.AwaitMetaLeader()
 		synctest.Wait()
 
 		log := c.Core("n2").AuditLog()

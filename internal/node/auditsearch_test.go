@@ -16,9 +16,7 @@ import (
 func TestSearchOfTheAuditLogSaysWhoAnswered(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		c := nodetest.New(t, nodetest.Options{})
-		c.Start("n1", "n2", "n3")
-		c.Balance()
+		c := nodetest.Start(t, nodetest.Options{})
 		const n = 20
 		began := time.Now()
 		for i := range n {
@@ -68,9 +66,7 @@ func TestSearchOfTheAuditLogSaysWhoAnswered(t *testing.T) {
 func TestDamagedAuditLogCountsAsChangedAtEveryNode(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		c := nodetest.New(t, nodetest.Options{})
-		c.Start("n1", "n2", "n3")
-		c.Balance()
+		c := nodetest.Start(t, nodetest.Options{})
 		c.Await(time.Minute, "the shard's leader to take the damage", func() bool { // The leadership may still be moving.
 			leader, _ := c.Core("n1").Member.Leader(0)
 			core, runs := c.Running(leader)

@@ -50,7 +50,7 @@ func (p *pipes) dial(ctx context.Context, _, _ string) (net.Conn, error) {
 // serving returns the only node of a cluster, with the test's own handler.
 func serving(t *testing.T, h http.HandlerFunc) (*node.Node, *pipes) {
 	t.Helper()
-	core, err := node.Open(within(t, time.Minute), nodetest.New(t, nodetest.Options{Expect: 1}).Config("n1", false))
+	core, err := node.Open(nodetest.Within(t, time.Minute), nodetest.New(t, nodetest.Options{Expect: 1}).Config("n1", false))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,7 +70,7 @@ func TestWhoDoesNotReadLeavesTimeForTheRefreshesUnderWay(t *testing.T) {
 		if _, err := io.WriteString(conn, "GET / HTTP/1.1\r\nHost: grantd.test\r\n\r\n"); err != nil {
 			t.Fatal(err)
 		}
-		ctx := within(t, 20*time.Second)
+		ctx := nodetest.Within(t, 20*time.Second)
 		if err := n.Close(ctx); err == nil || !strings.Contains(err.Error(), "requests were cut off") {
 			t.Errorf("close: %v", err)
 		}
@@ -95,7 +95,7 @@ func TestAShortEndLeavesTimeForTheLastRequests(t *testing.T) {
 				_ = resp.Body.Close()
 			}
 		})
-		if err := n.Close(within(t, config.Default().HTTP.Drain)); err != nil {
+		if err := n.Close(nodetest.Within(t, config.Default().HTTP.Drain)); err != nil {
 			t.Error(err)
 		}
 		caller.Wait()

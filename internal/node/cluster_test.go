@@ -1,10 +1,8 @@
 package node_test
 
 import (
-	"context"
 	"errors"
 	"fmt"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
@@ -18,68 +16,18 @@ import (
 	"github.com/grantd/grantd/wire"
 )
 
-// within returns a context of the test that ends after d.
-func within(t *testing.T, d time.Duration) context.Context {
-	ctx, cancel := context.WithTimeout(t.Context(), d)
-	t.Cleanup(cancel)
-	return ctx
-}
-
-// long marks tests in which a cluster lives for a long time. The race detector is slow at
-// that, and make test runs them without it.
-func long(t *testing.T) {
-	t.Helper()
-	if testing.Short() {
-		t.Skip("a cluster lives for long; run it without -short")
-	}
-}
-
-// slow marks tests that take seconds, and in which much runs concurrently. -short skips them, except
-// under the race detector.
-func slow(t *testing.T) {
-	t.Helper()
-	if build, ok := debug.ReadBuildInfo(); !ok || !slices.Contains(build.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
-		long(t)
-	}
-}
-
-// start makes a cluster of three nodes that all vote, and lead their share of the shards.
-func start(t *testing.T, o nodetest.Options) *nodetest.Cluster {
-	t.Helper()
-	c := nodetest.New(t, o)
-	c.Start("n1", "n2", "n3")
-	c.Balance()
-	return c
-}
-
-// awaitMetaLeader returns the leader of the meta group when it runs and all running nodes know it.
-// Right after a kill, nodes may name the dead leader, and a write to it has an unknown outcome.
-func awaitMetaLeader(c *nodetest.Cluster) (leader string) {
-	c.Await(time.Minute, "a leader of the meta group", func() bool {
-		names := c.Names()
-		leader, _ = c.MetaLeader(names[0])
-		return slices.Contains(names, leader) && !slices.ContainsFunc(names, func(name string) bool {
-			known, _ := c.MetaLeader(name)
-			return known != leader
-		})
-	})
-	return leader
-}
-
 func TestAnyNodeAnswersAnyRequest(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
-		if err := c.PutIntegration(t.Context(), "n2"); err != nil {
-			t.Fatal(err)
-		}
+		c := nodetest.Start(t, nodetest.Options{})
+		c.Must(c.PutIntegration(t.Context(), "n2"))
 		names, n := c.Names(), 0
 		for i, importer := range names {
 			for j, asked := range names {
 				for k := range 4 { // of several shards
 					n++
 					ref := model.Ref{Tenant: nodetest.Tenant, ID: fmt.Sprintf("%d%d%d", i, j, k)}
-					if err := c.Import(within(t, 5*time.Second), importer, ref); err != nil {
+					if err := c.Import(nodetest.Within(t, 5*time.Second), importer, ref); err != nil {
 						t.Fatalf("import through %s: %v", importer, err)
 					}
 					askEverything(t, c, asked, names[(j+1)%len(names)], ref)
@@ -89,7 +37,7 @@ func TestAnyNodeAnswersAnyRequest(t *testing.T) {
 		for _, at := range names {
 			var all []model.Ref
 			for q := (model.Query{Limit: 7}); ; {
-				page, err := c.Core(at).Accounts().Accounts(within(t, 5*time.Second), q)
+				page, err := c.Core(at).Accounts().Accounts(nodetest.Within(t, 5*time.Second), q)
 				if err != nil {
 					t.Fatalf("list through %s: %v", at, err)
 				}
@@ -112,7 +60,7 @@ func TestAnyNodeAnswersAnyRequest(t *testing.T) {
 // node for the results.
 func askEverything(t *testing.T, c *nodetest.Cluster, at, then string, ref model.Ref) {
 	t.Helper()
-	ctx, accounts, later := within(t, 10*time.Second), c.Core(at).Accounts(), c.Core(then).Accounts()
+	ctx, accounts, later := nodetest.Within(t, 10*time.Second), c.Core(at).Accounts(), c.Core(then).Accounts()
 	tok, err := accounts.Token(ctx, ref, 0)
 	if err != nil || tok.Replica || tok.Generation != 1 || !c.Provider.TokenLive(tok.Secret) {
 		t.Errorf("token through %s: %+v %v", at, tok, err)
@@ -141,11 +89,11 @@ func askEverything(t *testing.T, c *nodetest.Cluster, at, then string, ref model
 func TestKeysAndIntegrationsServeEverywhereAtOnce(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
+		c := nodetest.Start(t, nodetest.Options{})
 		names := c.Names()
 		began := time.Now()
 		for i, at := range names {
-			ctx := within(t, 10*time.Second)
+			ctx := nodetest.Within(t, 10*time.Second)
 			key, text, err := c.Core(at).Registry.Keys.CreateKey(ctx, access.Key{Tenant: "acme", Permissions: []string{wire.PermTokensRead}})
 			if err != nil {
 				t.Fatal(err)
@@ -156,9 +104,7 @@ func TestKeysAndIntegrationsServeEverywhereAtOnce(t *testing.T) {
 				}
 			}
 			deleter := names[(i+1)%len(names)]
-			if err := c.Core(deleter).Registry.Keys.DeleteKey(ctx, key.ID); err != nil {
-				t.Fatal(err)
-			}
+			c.Must(c.Core(deleter).Registry.Keys.DeleteKey(ctx, key.ID))
 			for _, other := range names {
 				if _, ok := c.Core(other).Registry.Keys.Authenticate(text.Reveal()); ok {
 					t.Errorf("%s takes the key that %s deleted", other, deleter)
@@ -185,12 +131,12 @@ func TestKeysAndIntegrationsServeEverywhereAtOnce(t *testing.T) {
 func TestAWriteOfTheRegistryDoesNotWaitForADeadNode(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
+		c := nodetest.Start(t, nodetest.Options{})
 		leader, _ := c.MetaLeader("n1")
 		other := c.Names()[slices.IndexFunc(c.Names(), func(n string) bool { return n != leader })]
 		c.Kill(other)
 		began := time.Now()
-		_, text, err := c.Core(leader).Registry.Keys.CreateKey(within(t, 10*time.Second), access.Key{Tenant: "acme", Permissions: []string{wire.PermTokensRead}})
+		_, text, err := c.Core(leader).Registry.Keys.CreateKey(nodetest.Within(t, 10*time.Second), access.Key{Tenant: "acme", Permissions: []string{wire.PermTokensRead}})
 		if took := time.Since(began); err != nil || took > 1500*time.Millisecond {
 			t.Fatalf("%v after %v", err, took)
 		}
@@ -206,12 +152,14 @@ func TestAWriteOfTheRegistryDoesNotWaitForADeadNode(t *testing.T) {
 func TestTheAdminKeyIsMadeOnce(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
+		c := nodetest.New(t, nodetest.Options{}) // nodetest.Start would make the key.
+		c.Start("n1", "n2", "n3")
+		c.Balance()
 		for _, text := range []string{"the-first-admin-key", "the-second-admin-key"} {
 			var all sync.WaitGroup
 			for _, at := range c.Names() {
 				all.Go(func() {
-					if err := c.Core(at).Registry.Keys.EnsureAdmin(within(t, 10*time.Second), model.NewSecret(text), []string{wire.PermAdmin}); err != nil {
+					if err := c.Core(at).Registry.Keys.EnsureAdmin(nodetest.Within(t, 10*time.Second), model.NewSecret(text), []string{wire.PermAdmin}); err != nil {
 						t.Errorf("%s: %v", at, err)
 					}
 				})

@@ -17,7 +17,6 @@ import (
 	"github.com/grantd/grantd/internal/monitoring/health"
 	"github.com/grantd/grantd/internal/monitoring/metrics"
 	"github.com/grantd/grantd/internal/proxy"
-	"github.com/grantd/grantd/internal/web/dashboard/batch"
 	"github.com/grantd/grantd/internal/web/httpapi"
 	"github.com/grantd/grantd/storage"
 )
@@ -41,48 +40,12 @@ func FactsOf(ctx context.Context, core *Core) (health.Facts, []string, error) {
 	return healthCluster{core}.facts(ctx)
 }
 
-// AccountsShown returns the sum of the metric grantd_accounts of a core, by state. "resting" is that of
-// grantd_accounts_resting, if any account rests.
-func AccountsShown(core *Core) (map[string]int, error) {
-	reg := prometheus.NewRegistry()
-	reg.MustRegister(core.integrationMetrics()...)
-	families, err := reg.Gather()
-	total := make(map[string]int)
-	for _, f := range families {
-		for _, m := range f.GetMetric() {
-			switch n := int(m.GetGauge().GetValue()); {
-			case f.GetName() == "grantd_accounts":
-				total[m.GetLabel()[1].GetValue()] += n
-			case f.GetName() == "grantd_accounts_resting" && n > 0:
-				total["resting"] += n
-			}
-		}
-	}
-	return total, err
-}
-
-// API returns the HTTP API of a core, as far as accounts, integrations and exports need it.
-func API(core *Core) http.Handler {
-	return httpapi.New(httpapi.Deps{
-		Accounts: core.Accounts(), Registry: core.Registry, KeysCurrent: core.Member.Current, Cursors: core.cursors(), Audit: core.AuditLog(),
-		Connect: core.Connect, Installs: core.installs(), Grants: core.grants, Quiet: core.Quiet, Export: core.Export,
-	}, httpapi.Options{Logger: slog.New(slog.DiscardHandler)})
-}
-
 // Metrics returns the metrics of a node, including those of its HTTP API.
 func Metrics(n *Node) prometheus.Collector {
 	reg := metrics.New(n.version)
 	reg.MustRegister(n.collectors()...)
 	httpapi.New(httpapi.Deps{Connect: n.core.Connect, Registry: n.core.Registry}, httpapi.Options{Registerer: reg})
 	return reg
-}
-
-// WholeAPI returns the HTTP API of a core as Start makes it, with a proxy whose requests go to a transport.
-func WholeAPI(core *Core, apis http.RoundTripper) http.Handler {
-	n := &Node{core: core, proxy: proxy.New(proxy.Config{
-		Accounts: core.Accounts(), Integrations: core.Registry.Integrations, Grants: core.grants, Profiles: core.Registry.Profiles, Transport: apis, OnCredentialAccepted: core.Actors.NoteUse,
-	})}
-	return n.api(Options{Logger: slog.New(slog.DiscardHandler)})
 }
 
 // AdjustWaysIn lets a test change the parts of package intake, and the limit of unclaimed installs.
@@ -108,12 +71,6 @@ func Store(ctx context.Context, core *Core, a model.Account) (owned bool, err er
 	return true, err
 }
 
-// Stored returns the record of an account as this node's replica has it.
-func Stored(core *Core, ref model.Ref) (model.Account, error) {
-	a, _, err := core.host.Group(uint16(core.shardOf(ref))).State().Account(ref)
-	return a, err
-}
-
 // DamageAuditHead makes the head of a group's audit log invalid in all copies. The core must lead the group.
 func DamageAuditHead(ctx context.Context, core *Core, group uint16) error {
 	batch, err := storage.EncodeAudit(audit.Step{})
@@ -122,6 +79,3 @@ func DamageAuditHead(ctx context.Context, core *Core, group uint16) error {
 	}
 	return err
 }
-
-// Batches returns the dashboard's batches of a core.
-func Batches(core *Core) *batch.Runner { return core.Batches }

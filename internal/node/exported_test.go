@@ -3,40 +3,18 @@ package node_test
 import (
 	"bytes"
 	"encoding/json"
-	"io"
-	"net/http"
-	"net/http/httptest"
 	"reflect"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
-	"filippo.io/age"
-
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/modeltest"
 	"github.com/grantd/grantd/internal/node"
 	"github.com/grantd/grantd/internal/node/nodetest"
-	"github.com/grantd/grantd/wire"
 )
-
-const adminKey = "the admin key of the tests, long enough"
-
-// post sends a request with the admin key to a node and returns the answer.
-func post(t *testing.T, core *node.Core, path, contentType string, body []byte) []byte {
-	t.Helper()
-	r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, path, bytes.NewReader(body))
-	r.Header.Set("Authorization", "Bearer "+adminKey)
-	r.Header.Set("Content-Type", contentType)
-	w := httptest.NewRecorder()
-	node.API(core).ServeHTTP(w, r)
-	if w.Code != http.StatusOK {
-		t.Fatalf("POST %s: %d %s", path, w.Code, w.Body)
-	}
-	return w.Body.Bytes()
-}
 
 // ofCluster are the parts and fields of an account that are not exported, each with the reason.
 var ofCluster = map[string]string{
@@ -205,18 +183,13 @@ func signingIn() integration.Spec {
 func TestAnExportMakesTheSameAccounts(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		from, to := start(t, nodetest.Options{}), nodetest.New(t, nodetest.Options{Expect: 1})
-		to.Start("n1")
-		to.Settle()
+		from, to := nodetest.Start(t, nodetest.Options{}), nodetest.Start(t, nodetest.Options{Alone: true})
 		spec := nodetest.Spec()
 		spec.Overrides["url_variables"] = json.RawMessage(`{"shop":"ours"}`)
 		spec.Overrides["token_url"] = json.RawMessage(`"https://{shop}.idp.test/token"`)
 		spec.ClientKey = model.NewSecret(integration.GenerateKey)
 		for _, c := range []*nodetest.Cluster{from, to} {
 			r := c.Core("n1").Registry
-			if err := r.Keys.EnsureAdmin(t.Context(), model.NewSecret(adminKey), wire.Permissions()); err != nil {
-				t.Fatal(err)
-			}
 			if _, _, err := r.Integrations.PutIntegration(t.Context(), nodetest.Integration, spec, model.NewSecret("secret")); err != nil {
 				t.Fatal(err)
 			}
@@ -234,45 +207,27 @@ func TestAnExportMakesTheSameAccounts(t *testing.T) {
 			}
 		}
 
-		key, err := age.GenerateX25519Identity()
-		if err != nil {
-			t.Fatal(err)
-		}
-		sealed := post(t, from.Core("n2"), "/v1/accounts:export", "application/json", []byte(`{"recipients":["`+key.Recipient().String()+`"]}`))
-		lines, err := age.Decrypt(bytes.NewReader(sealed), key)
-		if err != nil {
-			t.Fatal(err)
-		}
-		var body bytes.Buffer
-		if _, err := body.ReadFrom(lines); err != nil {
-			t.Fatal(err)
-		}
-		results := string(post(t, to.Core("n1"), "/v1/accounts:import", wire.ImportType, body.Bytes()))
+		results := to.ImportLines(from.Export("n2"))
 		if n := strings.Count(results, `"result":"created"`); n != len(stored) {
 			t.Fatalf("%d of %d accounts were made:\n%s", n, len(stored), results)
 		}
 		for _, want := range stored {
-			compareAccounts(t, to.Core("n1"), want)
+			compareAccounts(t, to, want)
 		}
 
 		// The second cluster has no newer tokens than the system that refreshes these accounts.
-		for core, refreshed := range map[*node.Core]int{from.Core("n3"): 0, to.Core("n1"): 5} {
-			sealed := post(t, core, "/v1/accounts:export", "application/json", []byte(`{"recipients":["`+key.Recipient().String()+`"],"handed_back":true}`))
-			if lines, err = age.Decrypt(bytes.NewReader(sealed), key); err != nil {
-				t.Fatal(err)
-			}
-			text, err := io.ReadAll(lines)
-			if n := len(stored) - bytes.Count(text, []byte("\n")); err != nil || n != refreshed || bytes.Contains(text, []byte(`"observed"`)) {
-				t.Errorf("handed back: %d accounts are left out, want %d, %v", n, refreshed, err)
+		for refreshed, text := range map[int][]byte{0: from.Export("n3", `"handed_back":true`), 5: to.Export("n1", `"handed_back":true`)} {
+			if n := len(stored) - bytes.Count(text, []byte("\n")); n != refreshed || bytes.Contains(text, []byte(`"observed"`)) {
+				t.Errorf("handed back: %d accounts are left out, want %d", n, refreshed)
 			}
 		}
 	})
 }
 
 // compareAccounts compares an account in the second cluster with that in the first.
-func compareAccounts(t *testing.T, core *node.Core, want model.Account) {
+func compareAccounts(t *testing.T, c *nodetest.Cluster, want model.Account) {
 	t.Helper()
-	got, err := node.Stored(core, want.Ref)
+	got, err := c.Stored("n1", want.Ref)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -287,7 +242,7 @@ func compareAccounts(t *testing.T, core *node.Core, want model.Account) {
 	if got.State == model.StateDisconnected {
 		return
 	}
-	opened, err := core.Actors.OpenExported(t.Context(), got)
+	opened, err := c.Core("n1").Actors.OpenExported(t.Context(), got)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,7 +17,7 @@ func TestCallersWaitForTheElectionAndLittleMore(t *testing.T) {
 	t.Parallel()
 	const shards, accounts = 32, 64
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{Shards: shards})
+		c := nodetest.Start(t, nodetest.Options{Shards: shards})
 		c.Fill(t.Context(), "n2", accounts)
 		c.Kill("n1")
 		died := time.Now()
@@ -28,7 +28,7 @@ func TestCallersWaitForTheElectionAndLittleMore(t *testing.T) {
 			for _, at := range c.Names() {
 				all.Go(func() {
 					gen := uint64(1)
-					if _, err := c.Core(at).Accounts().Refresh(within(t, 20*time.Second), nodetest.Ref(i), &gen); err != nil {
+					if _, err := c.Core(at).Accounts().Refresh(nodetest.Within(t, 20*time.Second), nodetest.Ref(i), &gen); err != nil {
 						t.Errorf("account %d through %s: %v", i, at, err)
 					}
 					mu.Lock()
@@ -66,10 +66,8 @@ func owned(c *nodetest.Cluster, shards int, not string) bool {
 func TestAnImportOfManyAccountsOutlivesANode(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
-		if err := c.PutIntegration(t.Context(), "n1"); err != nil {
-			t.Fatal(err)
-		}
+		c := nodetest.Start(t, nodetest.Options{})
+		c.Must(c.PutIntegration(t.Context(), "n1"))
 		lines := make([]model.Import, 48)
 		for i := range lines {
 			lines[i] = c.Grant(nodetest.Ref(i))
@@ -81,7 +79,7 @@ func TestAnImportOfManyAccountsOutlivesANode(t *testing.T) {
 					kill()
 				}
 				work.Go(func() {
-					got, err := c.Core("n1").Accounts().ImportNewer(within(t, 20*time.Second), line, false)
+					got, err := c.Core("n1").Accounts().ImportNewer(nodetest.Within(t, 20*time.Second), line, false)
 					if err != nil || !slices.Contains(want, got.Result) {
 						t.Errorf("account %d: %s, %v, want %s", i, got.Result, err, want)
 					}
@@ -97,11 +95,9 @@ func TestAnImportOfManyAccountsOutlivesANode(t *testing.T) {
 
 func TestANodeWithoutAReplicaFindsTheNewOwner(t *testing.T) {
 	t.Parallel()
-	long(t)
+	nodetest.Long(t)
 	synctest.Test(t, func(t *testing.T) {
-		c := nodetest.New(t, nodetest.Options{Shards: 5, Expect: 5})
-		c.Start("n1", "n2", "n3", "n4", "n5")
-		c.Settle()
+		c := nodetest.Start(t, nodetest.Options{Shards: 5, Expect: 5})
 		time.Sleep(20 * time.Second)
 		c.Fill(t.Context(), "n2", 20)
 		c.Kill("n1")
@@ -111,7 +107,7 @@ func TestANodeWithoutAReplicaFindsTheNewOwner(t *testing.T) {
 			for _, at := range c.Names() {
 				all.Go(func() {
 					gen := uint64(1)
-					_, err := c.Core(at).Accounts().Refresh(within(t, 20*time.Second), nodetest.Ref(i), &gen)
+					_, err := c.Core(at).Accounts().Refresh(nodetest.Within(t, 20*time.Second), nodetest.Ref(i), &gen)
 					if err != nil || time.Since(died) > 5*time.Second {
 						t.Errorf("account %d through %s: %v after %v", i, at, err, time.Since(died))
 					}
@@ -130,7 +126,7 @@ func TestTokensAreReadWhileTheOwnerIsDead(t *testing.T) {
 	t.Parallel()
 	const accounts = 16
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
+		c := nodetest.Start(t, nodetest.Options{})
 		time.Sleep(20 * time.Second)
 		c.Fill(t.Context(), "n2", accounts)
 		time.Sleep(time.Second) // until all replicas have them
@@ -138,19 +134,19 @@ func TestTokensAreReadWhileTheOwnerIsDead(t *testing.T) {
 		c.Kill("n2")
 		time.Sleep(time.Second)
 		for i := range accounts {
-			tok, err := c.Core("n3").Accounts().Token(within(t, 3*time.Second), nodetest.Ref(i), 0)
+			tok, err := c.Core("n3").Accounts().Token(nodetest.Within(t, 3*time.Second), nodetest.Ref(i), 0)
 			if err != nil || !tok.Replica || !c.Provider.TokenLive(tok.Secret) {
 				t.Errorf("account %d: %v, marked %v", i, err, tok.Replica)
 			}
 		}
-		if _, err := c.Core("n3").Accounts().Refresh(within(t, 3*time.Second), nodetest.Ref(0), nil); !errors.Is(err, model.ErrNoQuorum) {
+		if _, err := c.Core("n3").Accounts().Refresh(nodetest.Within(t, 3*time.Second), nodetest.Ref(0), nil); !errors.Is(err, model.ErrNoQuorum) {
 			t.Errorf("refresh: %v", err)
 		}
 		c.Start("n1", "n2")
 		// The refresh names the generation, so that it can be repeated if a connection breaks
 		// while the nodes find each other.
 		gen := uint64(1)
-		if _, err := c.Core("n3").Accounts().Refresh(within(t, 20*time.Second), nodetest.Ref(0), &gen); err != nil {
+		if _, err := c.Core("n3").Accounts().Refresh(nodetest.Within(t, 20*time.Second), nodetest.Ref(0), &gen); err != nil {
 			t.Errorf("refresh when they are back: %v", err)
 		}
 	})
@@ -160,9 +156,9 @@ func TestTokensAreReadWhileTheOwnerIsDead(t *testing.T) {
 // either.
 func TestAnOwnerThatLeavesUnderLoadFailsNoRequest(t *testing.T) {
 	t.Parallel()
-	long(t)
+	nodetest.Long(t)
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
+		c := nodetest.Start(t, nodetest.Options{})
 		time.Sleep(10 * time.Second)
 		c.Fill(t.Context(), "n2", 8)
 		load := c.Load(8)
@@ -184,7 +180,7 @@ func TestANodeThatIsBackFindsOwnersAtOnce(t *testing.T) {
 	t.Parallel()
 	const accounts = 8
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
+		c := nodetest.Start(t, nodetest.Options{})
 		time.Sleep(20 * time.Second)
 		c.Fill(t.Context(), "n2", accounts)
 		c.Cut("n1", "")
@@ -195,7 +191,7 @@ func TestANodeThatIsBackFindsOwnersAtOnce(t *testing.T) {
 		for i := range accounts {
 			all.Go(func() {
 				gen := uint64(1)
-				_, err := c.Core("n1").Accounts().Refresh(within(t, 20*time.Second), nodetest.Ref(i), &gen)
+				_, err := c.Core("n1").Accounts().Refresh(nodetest.Within(t, 20*time.Second), nodetest.Ref(i), &gen)
 				// A dial that began during the cut hangs for three seconds, and the router pauses after it.
 				if err != nil || time.Since(back) > 4*time.Second {
 					t.Errorf("account %d: %v after %v", i, err, time.Since(back))
@@ -213,13 +209,13 @@ func TestANodeThatIsBackAsksTheLeadersFirst(t *testing.T) {
 	t.Parallel()
 	const accounts = 16
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
+		c := nodetest.Start(t, nodetest.Options{})
 		c.Fill(t.Context(), "n2", accounts)
 		time.Sleep(time.Second) // until all replicas have them
 		c.Kill("n1")
 		time.Sleep(5 * time.Second)
 		for i := range accounts {
-			if _, err := c.Core("n2").Accounts().Disconnect(within(t, time.Minute), nodetest.Ref(i), model.RevokeNever); err != nil {
+			if _, err := c.Core("n2").Accounts().Disconnect(nodetest.Within(t, time.Minute), nodetest.Ref(i), model.RevokeNever); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -227,7 +223,7 @@ func TestANodeThatIsBackAsksTheLeadersFirst(t *testing.T) {
 		var callers sync.WaitGroup
 		for i := range accounts {
 			callers.Go(func() {
-				if tok, err := c.Core("n1").Accounts().Token(within(t, time.Minute), nodetest.Ref(i), 0); !errors.Is(err, model.ErrDisconnected) {
+				if tok, err := c.Core("n1").Accounts().Token(nodetest.Within(t, time.Minute), nodetest.Ref(i), 0); !errors.Is(err, model.ErrDisconnected) {
 					t.Errorf("account %d: %v, marked %v", i, err, tok.Replica)
 				}
 			})

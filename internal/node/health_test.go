@@ -1,44 +1,38 @@
 package node_test
 
 import (
-	"context"
 	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/grantd/grantd/bench/strict"
+	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/envelope/rotation"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/monitoring/health"
 	"github.com/grantd/grantd/internal/node"
 	"github.com/grantd/grantd/internal/node/nodetest"
+	"github.com/grantd/grantd/wire"
 )
 
 // TestALossOfManyGrantsIsToldOnce kills the leader that has told it. The metrics of all nodes
 // together count each account once all the time.
 func TestALossOfManyGrantsIsToldOnce(t *testing.T) {
 	t.Parallel()
-	long(t)
+	nodetest.Long(t)
 	const accounts, lost = 12, 4
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
+		c := nodetest.Start(t, nodetest.Options{})
 		c.Fill(t.Context(), "n1", accounts)
 		time.Sleep(30 * time.Second) // until the cluster knows what is usual
-		reader := newFollower(t, c)
-		ctx, stop := context.WithCancel(t.Context())
-		read := make(chan struct{})
-		go func() {
-			defer close(read)
-			reader.follow(ctx, "n2")
-		}()
 
 		fault, err := c.Provider.AddFault(strict.Fault{Kind: strict.FaultErrorCode, Code: "invalid_grant"})
 		if err != nil {
 			t.Fatal(err)
 		}
 		for i := range lost {
-			_, _ = c.Core("n3").Accounts().Refresh(within(t, 20*time.Second), nodetest.Ref(i), nil) // it fails
+			_, _ = c.Core("n3").Accounts().Refresh(nodetest.Within(t, 20*time.Second), nodetest.Ref(i), nil) // it fails
 		}
 		checkFleet(t, c, accounts-lost, lost)
 		var since time.Time
@@ -55,9 +49,7 @@ func TestALossOfManyGrantsIsToldOnce(t *testing.T) {
 
 		c.Provider.RemoveFault(fault)
 		for i := range lost {
-			if err := c.Import(within(t, 20*time.Second), c.Names()[0], nodetest.Ref(i)); err != nil {
-				t.Fatal(err)
-			}
+			c.Must(c.Import(nodetest.Within(t, 20*time.Second), c.Names()[0], nodetest.Ref(i)))
 		}
 		time.Sleep(30 * time.Second)
 		checkFleet(t, c, accounts, 0)
@@ -75,12 +67,11 @@ func TestALossOfManyGrantsIsToldOnce(t *testing.T) {
 		if due != accounts {
 			t.Errorf("%d refreshes are due in the next hour, want %d", due, accounts)
 		}
-		stop()
-		<-read
 		told := map[model.EventType]int{}
-		for _, e := range reader.seen {
-			told[e.Type]++
-			if e.Type == model.EventUnhealthy && (e.Integration != nodetest.Integration || e.Reason != "invalid_grant") {
+		for _, e := range c.Events(c.Names()[0], client.EventFilter{}) {
+			kind := model.EventType(e.Type)
+			told[kind]++
+			if kind == model.EventUnhealthy && (e.Data.Integration != nodetest.Integration || e.Data.Reason != "invalid_grant") {
 				t.Errorf("event: %+v", e)
 			}
 		}
@@ -94,7 +85,7 @@ func TestALossOfManyGrantsIsToldOnce(t *testing.T) {
 func TestKeysThatCannotBeReplacedAreReported(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{Rotation: rotation.Policy{Settle: 5 * time.Second}})
+		c := nodetest.Start(t, nodetest.Options{Rotation: rotation.Policy{Settle: 5 * time.Second}})
 		c.Fill(t.Context(), "n1", 1)
 		reported := func() bool {
 			facts, _, err := node.FactsOf(t.Context(), c.Core("n1"))
@@ -116,18 +107,10 @@ func TestKeysThatCannotBeReplacedAreReported(t *testing.T) {
 // checkFleet adds up the metrics of all nodes that run.
 func checkFleet(t *testing.T, c *nodetest.Cluster, active, dead int) {
 	t.Helper()
-	total := map[string]int{}
-	for _, name := range c.Names() {
-		shown, err := node.AccountsShown(c.Core(name))
-		if err != nil {
-			t.Fatal(err)
+	for label, want := range map[string]int{`state="active"`: active, `state="needs_reauth"`: dead} {
+		if got := c.Metric("grantd_accounts", label); got != float64(want) {
+			t.Errorf("the metrics show %v accounts with %s, want %d", got, label, want)
 		}
-		for state, n := range shown {
-			total[state] += n
-		}
-	}
-	if total["active"] != active || total["needs_reauth"] != dead {
-		t.Errorf("the metrics show %v, want %d active and %d in needs_reauth", total, active, dead)
 	}
 }
 
@@ -144,4 +127,21 @@ func unhealthySince(t *testing.T, c *nodetest.Cluster, at string) time.Time {
 		}
 	}
 	return time.Time{}
+}
+
+func TestStatusReportsAPurgeThatFails(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.Start(t, nodetest.Options{Alone: true, Shards: 2})
+		for _, record := range []string{"damaged", "{}"} {
+			c.Must(node.SaveLocal(c.Core("n1"), "purged", record))
+			time.Sleep(11 * time.Minute)
+			status, err := c.Admin.Status(t.Context())
+			c.Must(err)
+			reported := slices.ContainsFunc(status.Findings, func(f wire.Finding) bool { return f.Check == "erasure" })
+			if reported != (record == "damaged") {
+				t.Errorf("with the record %q, the findings are %+v", record, status.Findings)
+			}
+		}
+	})
 }

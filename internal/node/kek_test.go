@@ -24,23 +24,23 @@ import (
 // ones and restarted ones, open it.
 func TestAClusterWithItsKeyInAKMS(t *testing.T) {
 	t.Parallel()
-	long(t)
+	nodetest.Long(t)
 	synctest.Test(t, func(t *testing.T) {
 		kms := envelope.Local{AEAD: nodetest.AEAD(t)}
-		c := start(t, nodetest.Options{KEK: func() *envelope.KEK { return envelope.NewRemoteKEK(kms, "test://key") }})
+		c := nodetest.Start(t, nodetest.Options{KEK: func() *envelope.KEK { return envelope.NewRemoteKEK(kms, "test://key") }})
 		c.Fill(t.Context(), "n2", 1)
 		c.Start("n4")
 		c.Stop("n1")
 		c.Start("n1")
 		c.Settle()
 		for _, at := range c.Names() {
-			if _, err := c.Core(at).Accounts().Token(within(t, 10*time.Second), nodetest.Ref(0), 0); err != nil {
+			if _, err := c.Core(at).Accounts().Token(nodetest.Within(t, 10*time.Second), nodetest.Ref(0), 0); err != nil {
 				t.Errorf("%s: %v", at, err)
 			}
 		}
 		stranger := c.Config("n5", false)
 		stranger.KEK = envelope.NewRemoteKEK(envelope.Local{AEAD: nodetest.AEAD(t)}, "test://other")
-		if err := c.Open(within(t, time.Minute), stranger); !errors.Is(err, placement.ErrRefused) || !strings.Contains(err.Error(), "it is wrapped with test://key, and not with test://other") {
+		if err := c.Open(nodetest.Within(t, time.Minute), stranger); !errors.Is(err, placement.ErrRefused) || !strings.Contains(err.Error(), "it is wrapped with test://key, and not with test://other") {
 			t.Errorf("a node with another key: %v", err)
 		}
 	})
@@ -51,7 +51,7 @@ func TestAClusterWithItsKeyInAKMS(t *testing.T) {
 // the keys that tenants get from then on.
 func TestAnOldKeyOpensNothingNewAfterAMove(t *testing.T) {
 	t.Parallel()
-	long(t)
+	nodetest.Long(t)
 	path := "file://" + filepath.Join(t.TempDir(), "kek.json")
 	synctest.Test(t, func(t *testing.T) {
 		kms := envelope.Local{AEAD: nodetest.AEAD(t)}
@@ -64,14 +64,12 @@ func TestAnOldKeyOpensNothingNewAfterAMove(t *testing.T) {
 		}
 		inKMS := func() *envelope.KEK { return envelope.NewRemoteKEK(kms, "test://key") }
 		configured := inFile
-		c := start(t, nodetest.Options{KEK: func() *envelope.KEK { return configured() }})
+		c := nodetest.Start(t, nodetest.Options{KEK: func() *envelope.KEK { return configured() }})
 		c.Fill(t.Context(), "n1", 1)
 		accounts := []model.Ref{nodetest.Ref(0)}
 		add := func(at, tenant string) {
 			accounts = append(accounts, model.Ref{Tenant: tenant, ID: "a"})
-			if err := c.Import(within(t, 10*time.Second), at, accounts[len(accounts)-1]); err != nil {
-				t.Fatal(err)
-			}
+			c.Must(c.Import(nodetest.Within(t, 10*time.Second), at, accounts[len(accounts)-1]))
 		}
 		if _, err := c.Core("n1").Rewrap(t.Context(), inKMS()); err != nil {
 			t.Fatal(err)
@@ -102,7 +100,7 @@ func TestAnOldKeyOpensNothingNewAfterAMove(t *testing.T) {
 		old := envelope.New(inFile(), keysets.Store{KV: kv})
 		for _, ref := range accounts {
 			for _, at := range c.Names() {
-				if _, err := c.Core(at).Accounts().Token(within(t, 10*time.Second), ref, 0); err != nil {
+				if _, err := c.Core(at).Accounts().Token(nodetest.Within(t, 10*time.Second), ref, 0); err != nil {
 					t.Errorf("%v at %s: %v", ref, at, err)
 				}
 			}
@@ -114,9 +112,7 @@ func TestAnOldKeyOpensNothingNewAfterAMove(t *testing.T) {
 			if _, err = old.Open(t.Context(), label, sealed); (err == nil) == strings.HasPrefix(ref.Tenant, "after") {
 				t.Errorf("the old key and the secrets of %s: %v", ref.Tenant, err)
 			}
-			if err := c.Core("n1").Sealer.Rotate(within(t, 10*time.Second), ref.Tenant, time.Now()); err != nil {
-				t.Fatal(err)
-			}
+			c.Must(c.Core("n1").Sealer.Rotate(nodetest.Within(t, 10*time.Second), ref.Tenant, time.Now()))
 			if _, err := envelope.New(inFile(), keysets.Store{KV: kv}).Open(t.Context(), label, sealed); !errors.Is(err, envelope.ErrWrongKEK) {
 				t.Errorf("the old key and the secrets of %s, whose keys were replaced: %v", ref.Tenant, err)
 			}
@@ -147,12 +143,12 @@ func (s *service) DecryptWithContext(_ context.Context, ciphertext, data []byte)
 // the new version of the key, and need the old one no more when they start.
 func TestAKMSRotatesItsKeyWhileNodesRun(t *testing.T) {
 	t.Parallel()
-	long(t)
+	nodetest.Long(t)
 	synctest.Test(t, func(t *testing.T) {
 		old, newer, kms := nodetest.AEAD(t), nodetest.AEAD(t), &service{}
 		kms.set(old)
 		open := func() *envelope.KEK { return envelope.NewRemoteKEK(kms, "test://key") }
-		c := start(t, nodetest.Options{KEK: open})
+		c := nodetest.Start(t, nodetest.Options{KEK: open})
 		c.Fill(t.Context(), "n1", 1)
 		kms.set(newer, old)
 		if keys, err := c.Core("n2").Rewrap(t.Context(), open()); err != nil || len(keys) != 1 {
@@ -167,7 +163,7 @@ func TestAKMSRotatesItsKeyWhileNodesRun(t *testing.T) {
 			c.Stop(at)
 			c.Start(at)
 			c.Settle()
-			if _, err := c.Core(at).Accounts().Token(within(t, 10*time.Second), nodetest.Ref(0), 0); err != nil {
+			if _, err := c.Core(at).Accounts().Token(nodetest.Within(t, 10*time.Second), nodetest.Ref(0), 0); err != nil {
 				t.Errorf("%s: %v", at, err)
 			}
 		}
@@ -178,14 +174,14 @@ func TestAKMSRotatesItsKeyWhileNodesRun(t *testing.T) {
 // all after the end of the move.
 func TestAMoveWaitsForNodesThatAreAway(t *testing.T) {
 	t.Parallel()
-	long(t)
+	nodetest.Long(t)
 	synctest.Test(t, func(t *testing.T) {
 		keys := map[string]envelope.Local{"test://old": {AEAD: nodetest.AEAD(t)}, "test://new": {AEAD: nodetest.AEAD(t)}}
 		configured := "test://old"
 		open := func() *envelope.KEK { return envelope.NewRemoteKEK(keys[configured], configured) }
-		c := start(t, nodetest.Options{KEK: open})
+		c := nodetest.Start(t, nodetest.Options{KEK: open})
 		c.Kill("n3")
-		awaitMetaLeader(c)
+		c.AwaitMetaLeader()
 		configured = "test://new"
 		if _, err := c.Core("n1").Rewrap(t.Context(), open()); err != nil {
 			t.Fatal(err)

@@ -15,10 +15,10 @@ import (
 func TestEveryNodeAnswersReadsItself(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
+		c := nodetest.Start(t, nodetest.Options{})
 		time.Sleep(10 * time.Second)
 		c.Fill(t.Context(), "n2", 1)
-		ctx, ref, writer := within(t, 10*time.Minute), nodetest.Ref(0), c.Core("n1").Accounts()
+		ctx, ref, writer := nodetest.Within(t, 10*time.Minute), nodetest.Ref(0), c.Core("n1").Accounts()
 		forwarded := func() (n int64) {
 			for _, name := range c.Names() {
 				n += c.Core(name).Accounts().(*route.Router).Counters().Forwarded.Load()

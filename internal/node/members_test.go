@@ -52,7 +52,7 @@ func fair(t *testing.T, c *nodetest.Cluster, shards int) {
 func dismiss(t *testing.T, c *nodetest.Cluster, name, via string) {
 	t.Helper()
 	p := c.Core(via).Member.Placement()
-	if _, err := p.Dismiss(within(t, time.Minute), name); err != nil {
+	if _, err := p.Dismiss(nodetest.Within(t, time.Minute), name); err != nil {
 		t.Fatal(err)
 	}
 	c.Await(5*time.Minute, name+" to be removed", func() bool {
@@ -77,11 +77,11 @@ func calm(t *testing.T, c *nodetest.Cluster, load *nodetest.Load) {
 
 // TestAClusterGrowsAndShrinksUnderLoad: the cluster has three nodes, then five, then three.
 func TestAClusterGrowsAndShrinksUnderLoad(t *testing.T) {
-	slow(t)
+	nodetest.Slow(t)
 	t.Parallel()
 	const shards = 8
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{Shards: shards})
+		c := nodetest.Start(t, nodetest.Options{Shards: shards})
 		c.Fill(t.Context(), "n2", 8)
 		load := c.Load(8)
 		began := time.Now()
@@ -103,9 +103,9 @@ func TestAClusterGrowsAndShrinksUnderLoad(t *testing.T) {
 // keys are revoked, and would return tokens for them for ever.
 func TestANodeThatWasRemovedEnds(t *testing.T) {
 	t.Parallel()
-	long(t)
+	nodetest.Long(t)
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
+		c := nodetest.Start(t, nodetest.Options{})
 		failed := make(chan error, 1)
 		cfg := c.Config("n4", false)
 		cfg.Failed = func(err error) {
@@ -114,9 +114,7 @@ func TestANodeThatWasRemovedEnds(t *testing.T) {
 			default:
 			}
 		}
-		if err := c.Open(within(t, time.Minute), cfg); err != nil {
-			t.Fatal(err)
-		}
+		c.Must(c.Open(nodetest.Within(t, time.Minute), cfg))
 		c.Settle()
 		dismiss(t, c, "n4", "n1")
 		time.Sleep(time.Second)
@@ -140,14 +138,14 @@ func TestANodeThatWasRemovedEnds(t *testing.T) {
 func TestANodeThatWaitsForAShardDoesNotSpeakOfIt(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{Shards: 1})
+		c := nodetest.Start(t, nodetest.Options{Shards: 1})
 		c.Fill(t.Context(), "n1", 1)
 		c.Start("n4")
 		c.Settle()
 		if _, err := c.Core("n4").Member.Host().OpenGroup(0, consensus.Start{Join: true}); err != nil {
 			t.Fatal(err)
 		}
-		peers, ctx := c.Core("n1").Member.Peers(), within(t, time.Minute)
+		peers, ctx := c.Core("n1").Member.Peers(), nodetest.Within(t, time.Minute)
 		c.Await(10*time.Second, "n2, which has the shard, to list its account", func() bool {
 			page, err := peers.At("n2").ShardAccounts(ctx, 0, model.Query{Limit: 10})
 			return err == nil && len(page.Accounts) == 1
@@ -164,14 +162,12 @@ func TestALoneNodeWithDataBecomesACluster(t *testing.T) {
 	const shards, accounts = 4, 12
 	synctest.Test(t, func(t *testing.T) {
 		c := nodetest.New(t, nodetest.Options{Shards: shards, Expect: 3})
-		if err := c.Open(t.Context(), c.Config("n1", true)); err != nil {
-			t.Fatal(err)
-		}
+		c.Must(c.Open(t.Context(), c.Config("n1", true)))
 		c.Fill(t.Context(), "n1", accounts)
 		c.Stop("n1")
 		wrong := c.Config("n1", false)
 		wrong.Shards = 16
-		if err := c.Open(within(t, time.Minute), wrong); err == nil || !strings.Contains(err.Error(), "set cluster.shards back") {
+		if err := c.Open(nodetest.Within(t, time.Minute), wrong); err == nil || !strings.Contains(err.Error(), "set cluster.shards back") {
 			t.Errorf("with another number of shards: %v", err)
 		}
 		c.Start("n1", "n2", "n3")
@@ -180,9 +176,9 @@ func TestALoneNodeWithDataBecomesACluster(t *testing.T) {
 		c.Kill("n1")
 		for i := range accounts {
 			for _, at := range []string{"n2", "n3"} {
-				a, err := c.Core(at).Accounts().Account(within(t, 5*time.Second), nodetest.Ref(i))
+				a, err := c.Core(at).Accounts().Account(nodetest.Within(t, 5*time.Second), nodetest.Ref(i))
 				if err == nil {
-					_, err = c.Core(at).Accounts().Refresh(within(t, 5*time.Second), nodetest.Ref(i), &a.Credential.Generation)
+					_, err = c.Core(at).Accounts().Refresh(nodetest.Within(t, 5*time.Second), nodetest.Ref(i), &a.Credential.Generation)
 				}
 				if err != nil {
 					t.Errorf("account %d through %s: %v", i, at, err)
@@ -196,14 +192,14 @@ func TestALoneNodeWithDataBecomesACluster(t *testing.T) {
 // TestAllNodesAtOnceLoseNothing: the power of all nodes fails at once.
 func TestAllNodesAtOnceLoseNothing(t *testing.T) {
 	t.Parallel()
-	long(t)
+	nodetest.Long(t)
 	const accounts = 12
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
+		c := nodetest.Start(t, nodetest.Options{})
 		c.Fill(t.Context(), "n2", accounts)
 		for i := range accounts {
 			gen := uint64(1)
-			if _, err := c.Core("n3").Accounts().Refresh(within(t, 5*time.Second), nodetest.Ref(i), &gen); err != nil {
+			if _, err := c.Core("n3").Accounts().Refresh(nodetest.Within(t, 5*time.Second), nodetest.Ref(i), &gen); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -215,7 +211,7 @@ func TestAllNodesAtOnceLoseNothing(t *testing.T) {
 		c.Balance() // While a shard changes its leader, a replica answers, which may be behind.
 		for i := range accounts {
 			for _, at := range names {
-				tok, err := c.Core(at).Accounts().Token(within(t, 5*time.Second), nodetest.Ref(i), 0)
+				tok, err := c.Core(at).Accounts().Token(nodetest.Within(t, 5*time.Second), nodetest.Ref(i), 0)
 				if err != nil || tok.Generation != 2 || !c.Provider.TokenLive(tok.Secret) {
 					t.Errorf("account %d through %s: generation %d, %v", i, at, tok.Generation, err)
 				}
@@ -230,7 +226,7 @@ func TestAllNodesAtOnceLoseNothing(t *testing.T) {
 func TestANodeThatDoesNotFitIsRefused(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
+		c := nodetest.Start(t, nodetest.Options{})
 		c.Fill(t.Context(), "n2", 4)
 		stranger := nodetest.KEK(t)
 		refused := func(what, name, say string, change func(shards *int)) {
@@ -240,7 +236,7 @@ func TestANodeThatDoesNotFitIsRefused(t *testing.T) {
 				cfg.KEK = stranger
 			}
 			change(&cfg.Shards)
-			err := c.Open(within(t, time.Minute), cfg)
+			err := c.Open(nodetest.Within(t, time.Minute), cfg)
 			if err == nil || !strings.Contains(err.Error(), say) {
 				t.Errorf("%s, %s: %v", name, what, err)
 			}
@@ -314,10 +310,10 @@ func TestANodeThatWaitsEndsAtOnce(t *testing.T) {
 // it and all nodes have been restarted.
 func TestNodesFindEachOtherThoughWhomTheyNamedIsGone(t *testing.T) {
 	t.Parallel()
-	long(t)
+	nodetest.Long(t)
 	const shards = 4
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{Shards: shards})
+		c := nodetest.Start(t, nodetest.Options{Shards: shards})
 		names := map[string][]string{"n1": {"10.0.0.2:8423"}, "n2": {"10.0.0.1:8423"}, "n4": {"10.0.0.3:8423"}}
 		open := func(nodes ...string) {
 			t.Helper()
@@ -326,7 +322,7 @@ func TestNodesFindEachOtherThoughWhomTheyNamedIsGone(t *testing.T) {
 				cfg := c.Config(name, false)
 				cfg.Cluster.Gossip.Join = names[name]
 				all.Go(func() {
-					if err := c.Open(within(t, time.Minute), cfg); err != nil {
+					if err := c.Open(nodetest.Within(t, time.Minute), cfg); err != nil {
 						t.Errorf("%s: %v", name, err)
 					}
 				})

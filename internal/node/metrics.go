@@ -19,7 +19,10 @@ func (n *Node) collectors() []prometheus.Collector {
 		all = append(all, metrics.Certificate(n.cert.expires))
 	}
 	if !core.Member.Alone() {
-		all = append(all, metrics.Cluster(core.Member, core.router.Load().Counters()), metrics.Fitness(core.name, core.Member.Fitness(), n.forwarder.Forwarded))
+		all = append(all, metrics.Cluster(core.Member, core.router.Load().Counters()))
+	}
+	if n.forwarder != nil {
+		all = append(all, metrics.Fitness(core.name, core.Member.Fitness(), n.forwarder.Forwarded))
 	}
 	if s := core.backups.scheduled.Load(); s != nil {
 		all = append(all, metrics.Backups(s))

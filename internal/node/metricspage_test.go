@@ -21,6 +21,7 @@ import (
 
 	"github.com/grantd/grantd/internal/config"
 	"github.com/grantd/grantd/internal/node"
+	"github.com/grantd/grantd/internal/node/nodetest"
 )
 
 var update = flag.Bool("update", false, "write docs/generated/metrics.md")
@@ -69,7 +70,7 @@ func startWithEveryPart(t *testing.T) *node.Node {
 	if err := os.WriteFile(c.Backup.Credentials, []byte("[default]\naws_access_key_id = test\naws_secret_access_key = test\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	n, err := node.Start(within(t, time.Minute), node.Options{Config: c, Version: "test", Logger: slog.New(slog.DiscardHandler)})
+	n, err := node.Start(nodetest.Within(t, time.Minute), node.Options{Config: c, Version: "test", Logger: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -45,7 +45,7 @@ func TestAFailedStartLeavesNothingBehind(t *testing.T) {
 				cfg := c.Config("n1", false)
 				broken(&cfg)
 				began := time.Now()
-				if err := c.Open(within(t, time.Minute), cfg); err == nil || errors.Is(err, context.DeadlineExceeded) || time.Since(began) > 10*time.Second {
+				if err := c.Open(nodetest.Within(t, time.Minute), cfg); err == nil || errors.Is(err, context.DeadlineExceeded) || time.Since(began) > 10*time.Second {
 					t.Fatalf("%v after %v", err, time.Since(began))
 				}
 				c.Start("n1")
@@ -61,9 +61,7 @@ func TestANodeAloneSaysWhyItCannotLeadItsData(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		c := nodetest.New(t, nodetest.Options{Expect: 2})
-		if err := c.Open(t.Context(), c.Config("alone", true)); err != nil {
-			t.Fatal(err)
-		}
+		c.Must(c.Open(t.Context(), c.Config("alone", true)))
 		c.Stop("alone")
 		cfg, began := c.Config("alone", true), time.Now()
 		cfg.Name = "renamed"
@@ -91,9 +89,7 @@ func TestANodeAloneSaysWhyItCannotLeadItsData(t *testing.T) {
 func TestANodeThatHasStoppedSaysThatItOwnsNothing(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		c := nodetest.New(t, nodetest.Options{Expect: 1})
-		c.Start("n1")
-		c.Settle()
+		c := nodetest.Start(t, nodetest.Options{Expect: 1})
 		c.Fill(t.Context(), "n1", 1)
 		core := c.Core("n1")
 		c.Stop("n1")

@@ -2,10 +2,7 @@ package node_test
 
 import (
 	"errors"
-	"log/slog"
-	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -19,42 +16,16 @@ import (
 func TestANodeStaysReadyThroughAnElection(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{})
+		c := nodetest.Start(t, nodetest.Options{})
 		time.Sleep(10 * time.Second)
 		c.Kill("n1")
 		for range 100 {
 			for _, at := range c.Names() {
-				if err := c.Core(at).Member.Ready(); err != nil {
-					t.Fatal(err)
-				}
+				c.Must(c.Core(at).Member.Ready())
 			}
 			time.Sleep(50 * time.Millisecond)
 		}
 	})
-}
-
-// journal is a log that can be read while it is written.
-type journal struct {
-	mu   sync.Mutex
-	text strings.Builder
-}
-
-func (j *journal) Write(p []byte) (int, error) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	return j.text.Write(p)
-}
-
-// count returns how many lines hold all the words.
-func (j *journal) count(words ...string) (n int) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	for line := range strings.Lines(j.text.String()) {
-		if !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(line, w) }) {
-			n++
-		}
-	}
-	return n
 }
 
 // TestANodeThatLostTheMajorityIsNotReady also checks that the node logs this, and that it is
@@ -62,8 +33,8 @@ func (j *journal) count(words ...string) (n int) {
 func TestANodeThatLostTheMajorityIsNotReady(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		log := &journal{}
-		c := start(t, nodetest.Options{Logger: slog.New(slog.NewTextHandler(log, nil))})
+		log := &nodetest.Log{}
+		c := nodetest.Start(t, nodetest.Options{Logger: log.Logger()})
 		time.Sleep(10 * time.Second)
 		c.Cut("n1", "")
 		cut := time.Now()
@@ -75,7 +46,7 @@ func TestANodeThatLostTheMajorityIsNotReady(t *testing.T) {
 			t.Errorf("it says: %v", err)
 		}
 		time.Sleep(time.Second)
-		if n := log.count("level=WARN", "not ready", "on=n1", "meta group has no leader", `away="[n2 n3]"`); n != 1 {
+		if n := log.Count("level=WARN", "not ready", "on=n1", "meta group has no leader", `away="[n2 n3]"`); n != 1 {
 			t.Errorf("its log says so %d times", n)
 		}
 		asked := time.Now()
@@ -90,7 +61,7 @@ func TestANodeThatLostTheMajorityIsNotReady(t *testing.T) {
 		c.Heal("n1", "")
 		c.Settle()
 		time.Sleep(2 * time.Second)
-		if again, all := log.count("ready again", "on=n1"), log.count("ready"); again != 1 || all != 2 {
+		if again, all := log.Count("ready again", "on=n1"), log.Count("ready"); again != 1 || all != 2 {
 			t.Errorf("%d lines say that it is ready again, of %d", again, all)
 		}
 	})

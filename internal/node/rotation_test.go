@@ -21,35 +21,6 @@ import (
 	"github.com/grantd/grantd/internal/registry/webhooks"
 )
 
-// counted returns how many values the keys of a tenant have sealed, by their state. Missing: the
-// tenant has no such key.
-func counted(t *testing.T, c *nodetest.Cluster, at, tenant string) (values map[rotation.State]int) {
-	t.Helper()
-	c.Await(time.Minute, "the values to be counted", func() bool {
-		keys, _, _, err := c.Core(at).Rotation.Status(within(t, 10*time.Second), tenant, "", 100)
-		values = make(map[rotation.State]int)
-		for _, k := range keys {
-			values[k.State] += k.Values
-		}
-		return err == nil
-	})
-	return values
-}
-
-// awaitDestroyed returns when a tenant has no old key any more.
-func awaitDestroyed(t *testing.T, c *nodetest.Cluster, most time.Duration, at, tenant string) {
-	t.Helper()
-	for begin := time.Now(); ; time.Sleep(10 * time.Second) {
-		values := counted(t, c, at, tenant)
-		if _, old := values[rotation.Old]; !old {
-			return
-		}
-		if time.Since(begin) > most {
-			t.Fatalf("after %v, %s has old keys: %v", most, tenant, values)
-		}
-	}
-}
-
 // everySecret has one of each kind of secret in a cluster, and looks whether all of them open.
 type everySecret struct {
 	t *testing.T
@@ -58,7 +29,7 @@ type everySecret struct {
 	position     string
 	hook, dpop   string
 	jwks         []byte
-	flow         connect.Started // of a person who is at the provider
+	flow         *nodetest.Visit // of a person who is at the provider
 	apiKey, deal model.Ref
 	revoked      string // a grant that waits for its revocation
 }
@@ -67,11 +38,9 @@ func putEverySecret(t *testing.T, c *nodetest.Cluster) *everySecret {
 	t.Helper()
 	s := &everySecret{t: t, c: c, hook: "the signing secret of a webhook", apiKey: model.Ref{Tenant: "globex", ID: "key"}}
 	core := c.Core("n1")
-	putConnectable(t, c, "n1")
+	c.PutConnectable(nodetest.ChecksIssuer)
 	for i := range 6 {
-		if err := c.Import(t.Context(), "n2", nodetest.Ref(i)); err != nil {
-			t.Fatal(err)
-		}
+		c.Must(c.Import(t.Context(), "n2", nodetest.Ref(i)))
 	}
 	_, _, err := core.Accounts().Import(t.Context(), model.Import{Ref: s.apiKey, Integration: nodetest.Integration, Credential: model.APIKey{Key: model.NewSecret("an API key")}})
 	if err != nil {
@@ -93,16 +62,12 @@ func putEverySecret(t *testing.T, c *nodetest.Cluster) *everySecret {
 		t.Fatal(err)
 	}
 	s.revoked, _, _ = c.Provider.GrantOf(tok.Secret)
-	if err := c.Provider.SetFaults(strict.Fault{Kind: strict.FaultStatus503, Endpoint: strict.EndpointRevoke}); err != nil {
-		t.Fatal(err)
-	}
+	c.Must(c.Provider.SetFaults(strict.Fault{Kind: strict.FaultStatus503, Endpoint: strict.EndpointRevoke}))
 	if _, err := core.Accounts().Disconnect(t.Context(), ref, model.RevokeAuto); err != nil {
 		t.Fatal(err)
 	}
 	s.deal = model.Ref{Tenant: "initech", ID: "deal"}
-	if s.flow, err = c.Core("n2").Connect.Start(t.Context(), linkTo(t, c, "n3", s.deal), "", nil); err != nil {
-		t.Fatal(err)
-	}
+	s.flow = c.Follow("n2", c.Link("n3", s.deal))
 	time.Sleep(time.Second)
 	events, err := core.Feed.Open(t.Context(), feed.Options{Reader: "r"})
 	if err != nil {
@@ -140,15 +105,15 @@ func (s *everySecret) open(at string) {
 	t.Helper()
 	for i := range 5 {
 		ref := nodetest.Ref(i)
-		tok, err := core.Accounts().Token(within(t, 10*time.Second), ref, 0)
+		tok, err := core.Accounts().Token(nodetest.Within(t, 10*time.Second), ref, 0)
 		if err != nil || !c.Provider.TokenLive(tok.Secret) || tok.Generation != 1 {
 			t.Errorf("%s at %s: generation %d, %v", ref, at, tok.Generation, err)
 		}
-		if h, err := core.Accounts().History(within(t, 10*time.Second), ref, 0, 10); err != nil || len(h.Lines) != 1 {
+		if h, err := core.Accounts().History(nodetest.Within(t, 10*time.Second), ref, 0, 10); err != nil || len(h.Lines) != 1 {
 			t.Errorf("history of %s at %s: %+v, %v", ref, at, h.Lines, err)
 		}
 	}
-	if tok, err := core.Accounts().Token(within(t, 10*time.Second), s.apiKey, 0); err != nil || tok.Secret.Reveal() != "an API key" {
+	if tok, err := core.Accounts().Token(nodetest.Within(t, 10*time.Second), s.apiKey, 0); err != nil || tok.Secret.Reveal() != "an API key" {
 		t.Errorf("the API key at %s: %v", at, err)
 	}
 	in, _ := core.Registry.Integrations.Integration("signed")
@@ -179,24 +144,23 @@ func (s *everySecret) open(at string) {
 // memory.
 func TestEverySecretOpensAfterItsKeyWasReplaced(t *testing.T) {
 	t.Parallel()
-	long(t)
+	nodetest.Long(t)
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{
-			Provider: strict.Options{Issuer: idp, AccessTTL: 3 * time.Hour}, Rotation: rotation.Policy{Settle: 2 * time.Minute, HeldFor: 30 * time.Minute},
+		c := nodetest.Start(t, nodetest.Options{
+			Shards:   2,
+			Provider: strict.Options{AccessTTL: 3 * time.Hour}, Rotation: rotation.Policy{Settle: 2 * time.Minute, HeldFor: 30 * time.Minute},
 			RareHeartbeats: true,
 		})
 		s := putEverySecret(t, c)
 		tenants := []string{nodetest.Tenant, "globex", "initech", model.SystemTenant}
 		before := make(map[string]int)
 		for _, tenant := range tenants {
-			before[tenant] = counted(t, c, "n1", tenant)[rotation.Primary]
+			before[tenant] = c.SealedValues("n1", tenant)[rotation.Primary]
 		}
-		if err := c.Core("n2").Rotation.Rotate(t.Context(), ""); err != nil {
-			t.Fatal(err)
-		}
+		c.Must(c.Core("n2").Rotation.Rotate(t.Context(), ""))
 		time.Sleep(15 * time.Second)
 		for _, tenant := range tenants {
-			if now := counted(t, c, "n3", tenant); now[rotation.Primary] != before[tenant] || now[rotation.Old] != 0 || before[tenant] == 0 {
+			if now := c.SealedValues("n3", tenant); now[rotation.Primary] != before[tenant] || now[rotation.Old] != 0 || before[tenant] == 0 {
 				t.Errorf("%s had %d values, and has %v", tenant, before[tenant], now)
 			}
 		}
@@ -204,12 +168,12 @@ func TestEverySecretOpensAfterItsKeyWasReplaced(t *testing.T) {
 			s.open(at)
 		}
 		for _, tenant := range tenants[:3] {
-			awaitDestroyed(t, c, 7*time.Minute, "n1", tenant)
+			c.AwaitOldKeysDestroyed(7*time.Minute, "n1", tenant)
 		}
-		if _, old := counted(t, c, "n1", model.SystemTenant)[rotation.Old]; !old {
+		if _, old := c.SealedValues("n1", model.SystemTenant)[rotation.Old]; !old {
 			t.Error("the key of positions that readers hold was destroyed too early")
 		}
-		if got := c.Core("n1").Connect.Finish(within(t, 30*time.Second), "", agree(t, c, s.flow.URL), s.flow.Browser.Reveal()); got.Outcome != connect.OutcomeDone {
+		if got := s.flow.Agree().Return("n1"); got.Outcome != connect.OutcomeDone {
 			t.Errorf("the flow under way ended as %+v", got)
 		}
 		for _, name := range c.Names() {
@@ -217,11 +181,9 @@ func TestEverySecretOpensAfterItsKeyWasReplaced(t *testing.T) {
 			c.Start(name)
 			c.Settle()
 		}
-		if err := c.Provider.SetFaults(); err != nil {
-			t.Fatal(err)
-		}
+		c.Must(c.Provider.SetFaults())
 		c.Await(2*time.Hour, "the revocation", func() bool { return !c.Provider.GrantAlive(s.revoked) })
-		awaitDestroyed(t, c, 40*time.Minute, "n1", model.SystemTenant)
+		c.AwaitOldKeysDestroyed(40*time.Minute, "n1", model.SystemTenant)
 	})
 }
 
@@ -229,9 +191,9 @@ func TestEverySecretOpensAfterItsKeyWasReplaced(t *testing.T) {
 // keys are replaced. The old key is kept for that answer.
 func TestAnOldKeyIsKeptForANodeThatIsAway(t *testing.T) {
 	t.Parallel()
-	long(t)
+	nodetest.Long(t)
 	synctest.Test(t, func(t *testing.T) {
-		c := start(t, nodetest.Options{
+		c := nodetest.Start(t, nodetest.Options{
 			Provider: strict.Options{AccessTTL: 24 * time.Hour}, Policy: actors.Policy{UncertainHold: 12 * time.Hour}, Rotation: rotation.Policy{Settle: 2 * time.Minute},
 			RareHeartbeats: true,
 		})
@@ -239,38 +201,32 @@ func TestAnOldKeyIsKeptForANodeThatIsAway(t *testing.T) {
 		ref := nodetest.Ref(0)
 		owner, _ := c.Core("n1").Member.Leader(uint16(ring.ShardOf(ref, 4)))
 		others := slices.DeleteFunc(c.Names(), func(name string) bool { return name == owner })
-		if err := c.Provider.SetFaults(strict.Fault{Kind: strict.FaultLatency, Delay: 2 * time.Second}); err != nil {
-			t.Fatal(err)
-		}
-		go func() { _, _ = c.Core(owner).Accounts().Refresh(within(t, 10*time.Second), ref, nil) }()
+		c.Must(c.Provider.SetFaults(strict.Fault{Kind: strict.FaultLatency, Delay: 2 * time.Second}))
+		go func() { _, _ = c.Core(owner).Accounts().Refresh(nodetest.Within(t, 10*time.Second), ref, nil) }()
 		time.Sleep(time.Second)
 		c.Cut(owner, "")
 		time.Sleep(2 * time.Second)
 		c.Kill(owner)
-		if err := c.Provider.SetFaults(); err != nil {
-			t.Fatal(err)
-		}
+		c.Must(c.Provider.SetFaults())
 		time.Sleep(10 * time.Second)
-		if err := c.Core(others[0]).Rotation.Rotate(t.Context(), nodetest.Tenant); err != nil {
-			t.Fatal(err)
-		}
+		c.Must(c.Core(others[0]).Rotation.Rotate(t.Context(), nodetest.Tenant))
 		time.Sleep(20 * time.Minute) // a key that nobody needs goes after two looks
-		_, _, away, err := c.Core(others[0]).Rotation.Status(within(t, 10*time.Second), nodetest.Tenant, "", 1)
+		_, _, away, err := c.Core(others[0]).Rotation.Status(nodetest.Within(t, 10*time.Second), nodetest.Tenant, "", 1)
 		if err != nil || !slices.Equal(away, []string{owner}) {
 			t.Errorf("the nodes %v did not count, %v", away, err)
 		}
-		if now := counted(t, c, others[0], nodetest.Tenant); now[rotation.Old] != 0 || now[rotation.Primary] != 2 {
+		if now := c.SealedValues(others[0], nodetest.Tenant); now[rotation.Old] != 0 || now[rotation.Primary] != 2 {
 			t.Errorf("of the nodes that are there, the keys have %v values", now)
 		}
 		c.Heal(owner, "")
 		c.Start(owner)
 		c.Settle()
 		c.Await(time.Minute, "the answer", func() bool {
-			a, err := c.Core(others[0]).Accounts().Account(within(t, time.Second), ref)
+			a, err := c.Core(others[0]).Accounts().Account(nodetest.Within(t, time.Second), ref)
 			return err == nil && a.Credential.Generation == 2
 		})
-		awaitDestroyed(t, c, 20*time.Minute, others[0], nodetest.Tenant)
-		if tok, err := c.Core(owner).Accounts().Token(within(t, 10*time.Second), ref, 0); err != nil || !c.Provider.TokenLive(tok.Secret) {
+		c.AwaitOldKeysDestroyed(20*time.Minute, others[0], nodetest.Tenant)
+		if tok, err := c.Core(owner).Accounts().Token(nodetest.Within(t, 10*time.Second), ref, 0); err != nil || !c.Provider.TokenLive(tok.Secret) {
 			t.Errorf("the token that the journal saved: %v", err)
 		}
 		c.Judge()
@@ -281,55 +237,51 @@ func TestAnOldKeyIsKeptForANodeThatIsAway(t *testing.T) {
 // node after the other dies, and an account is refreshed.
 func TestARotationGoesOnWithTheNextOwner(t *testing.T) {
 	t.Parallel()
-	long(t)
+	nodetest.Long(t)
 	synctest.Test(t, func(t *testing.T) {
 		const accounts = 60
-		c := start(t, nodetest.Options{Provider: strict.Options{AccessTTL: 24 * time.Hour}, Rotation: rotation.Policy{Settle: 2 * time.Minute, PerSecond: 1}})
+		c := nodetest.Start(t, nodetest.Options{Provider: strict.Options{AccessTTL: 24 * time.Hour}, Rotation: rotation.Policy{Settle: 2 * time.Minute, PerSecond: 1}})
 		c.Fill(t.Context(), "n1", accounts)
-		if err := c.Provider.SetFaults(strict.Fault{Kind: strict.FaultLatency, Delay: 8 * time.Second}); err != nil {
-			t.Fatal(err)
-		}
+		c.Must(c.Provider.SetFaults(strict.Fault{Kind: strict.FaultLatency, Delay: 8 * time.Second}))
 		refreshed := make(chan error, 1)
 		go func() {
-			_, err := c.Core("n1").Accounts().Refresh(within(t, 40*time.Second), nodetest.Ref(0), nil)
+			_, err := c.Core("n1").Accounts().Refresh(nodetest.Within(t, 40*time.Second), nodetest.Ref(0), nil)
 			refreshed <- err
 		}()
 		time.Sleep(time.Second)
 		var all sync.WaitGroup
 		for _, at := range c.Names() {
 			all.Go(func() {
-				if err := c.Core(at).Rotation.Rotate(within(t, 10*time.Second), nodetest.Tenant); err != nil {
+				if err := c.Core(at).Rotation.Rotate(nodetest.Within(t, 10*time.Second), nodetest.Tenant); err != nil {
 					t.Errorf("at %s: %v", at, err)
 				}
 			})
 		}
 		all.Wait()
-		if values := counted(t, c, "n1", nodetest.Tenant); values[rotation.Old] < accounts || len(values) != 2 {
+		if values := c.SealedValues("n1", nodetest.Tenant); values[rotation.Old] < accounts || len(values) != 2 {
 			t.Fatalf("the values are sealed again already, or there are several new keys: %v", values)
 		}
 		if err := <-refreshed; err != nil {
 			t.Errorf("the refresh under way: %v", err)
 		}
-		if err := c.Provider.SetFaults(); err != nil {
-			t.Fatal(err)
-		}
+		c.Must(c.Provider.SetFaults())
 		for _, name := range c.Names() {
 			c.Kill(name)
 			time.Sleep(10 * time.Second)
 			c.Start(name)
 			c.Settle()
 		}
-		awaitDestroyed(t, c, 15*time.Minute, "n2", nodetest.Tenant)
+		c.AwaitOldKeysDestroyed(15*time.Minute, "n2", nodetest.Tenant)
 		for i := range accounts {
 			want := uint64(1)
 			if i == 0 {
 				want++
 			}
-			tok, err := c.Core("n3").Accounts().Token(within(t, 10*time.Second), nodetest.Ref(i), 0)
+			tok, err := c.Core("n3").Accounts().Token(nodetest.Within(t, 10*time.Second), nodetest.Ref(i), 0)
 			if err != nil || tok.Generation != want || !c.Provider.TokenLive(tok.Secret) {
 				t.Errorf("account %d: generation %d, %v", i, tok.Generation, err)
 			}
-			if _, err := c.Core("n3").Accounts().Refresh(within(t, 10*time.Second), nodetest.Ref(i), nil); err != nil {
+			if _, err := c.Core("n3").Accounts().Refresh(nodetest.Within(t, 10*time.Second), nodetest.Ref(i), nil); err != nil {
 				t.Errorf("refresh of account %d: %v", i, err)
 			}
 		}

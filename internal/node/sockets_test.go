@@ -20,6 +20,7 @@ import (
 	"github.com/grantd/grantd/cluster/link/issue"
 	"github.com/grantd/grantd/internal/config"
 	"github.com/grantd/grantd/internal/node"
+	"github.com/grantd/grantd/internal/node/nodetest"
 )
 
 const socketsKey = "an-admin-key-for-tests"
@@ -92,7 +93,7 @@ var unhurried = consensus.Timing{Heartbeat: 3 * time.Second, Election: 3 * time.
 // TestNodesOnRealSockets runs three nodes as a program runs them. One of them gets SIGTERM
 // while callers send requests to the nodes that are ready, and no request fails.
 func TestNodesOnRealSockets(t *testing.T) {
-	slow(t)
+	nodetest.Slow(t)
 	configs := onSockets(t)
 	nodes := make(map[string]*node.Node)
 	stop := func(n *node.Node) error {
@@ -104,7 +105,7 @@ func TestNodesOnRealSockets(t *testing.T) {
 	var all sync.WaitGroup
 	for name, c := range configs {
 		all.Go(func() {
-			n, err := node.Start(within(t, time.Minute), node.Options{Config: c, Version: "test", Timing: unhurried, Logger: slog.New(slog.DiscardHandler)})
+			n, err := node.Start(nodetest.Within(t, time.Minute), node.Options{Config: c, Version: "test", Timing: unhurried, Logger: slog.New(slog.DiscardHandler)})
 			if err != nil {
 				t.Errorf("start %s: %v", name, err)
 				return

@@ -15,10 +15,7 @@ import (
 func TestAStoppingNodeBeginsOnlyRefreshesThatItCanFinish(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		c := nodetest.New(t, nodetest.Options{Provider: strict.Options{AccessTTL: 30 * time.Second}})
-		if err := c.Open(t.Context(), c.Config("n1", true)); err != nil {
-			t.Fatal(err)
-		}
+		c := nodetest.Start(t, nodetest.Options{Alone: true, Provider: strict.Options{AccessTTL: 30 * time.Second}})
 		c.Fill(t.Context(), "n1", 1)
 		core, ref := c.Core("n1"), nodetest.Ref(0)
 		core.Actors.WillStopAt(time.Now().Add(time.Minute))

@@ -11,6 +11,7 @@ import (
 
 	"github.com/grantd/grantd/internal/config"
 	"github.com/grantd/grantd/internal/node"
+	"github.com/grantd/grantd/internal/node/nodetest"
 )
 
 // TestAWebhookThatCouldNotBeDeliveredIsRefused: it is refused when it is made, so that the
@@ -24,7 +25,7 @@ func TestAWebhookThatCouldNotBeDeliveredIsRefused(t *testing.T) {
 	if err := os.WriteFile(c.Auth.AdminKeyFile, []byte(socketsKey+"\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	n, err := node.Start(within(t, time.Minute), node.Options{Config: c.Complete(), Version: "test", Logger: slog.New(slog.DiscardHandler)})
+	n, err := node.Start(nodetest.Within(t, time.Minute), node.Options{Config: c.Complete(), Version: "test", Logger: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}

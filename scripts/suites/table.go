@@ -32,18 +32,17 @@ var suites = []*suite{
 		env: lessGarbageCollection, flags: []string{"-p=3", "-parallel=4"},
 		tests: []pattern{
 			// These tests of internal/node run in real time.
-			"internal/node:TestNodesOnRealSockets", "internal/node:TestOneCopyOfASingleNodeGoesOn", "internal/node:TestTheClockOfTheBucketIsBehind",
-			"internal/node:TestANodeNeverLosesAgainstItsOwnMark", "internal/node:TestNodesWithOnePrefixLeaveEachOtherAlone",
-			"internal/node:TestTheLaterOfTwoTakeoversWins", "internal/node:TestAnOldAdminKeyFileBringsNoOldKeyBack",
-			// Tests with one name must be in one suite.
-			"internal/node:TestReleasedForms", "cluster/placement:TestReleasedForms",
+			"internal/node:TestNodesOnRealSockets", "internal/node:TestAnOldAdminKeyFileBringsNoOldKeyBack",
 			"tests/quirks", "storage", "internal/cli", "internal/catalog", "...",
 		},
 	},
 	{
 		name: "simulations", about: "nodes and clusters in virtual time, with fixed seeds", goAlone: true,
 		env: lessGarbageCollection, flags: oneProcessor,
-		tests: []pattern{"tests/sim", "internal/node", "actors", "internal/connect/exchange", "cluster/consensus", "cluster/placement"},
+		tests: []pattern{
+			"tests/sim", "internal/node", "actors", "internal/connect/exchange", "cluster/consensus", "cluster/placement",
+			"internal/fencing/scenarios", "actors/scenarios", "internal/registry/scenarios", "internal/connect/scenarios", "internal/events/scenarios",
+		},
 	},
 	{
 		name: "smoke", about: "the real program: the README, kills, three nodes, released data, recorded products", goAlone: true,
@@ -64,7 +63,7 @@ var suites = []*suite{
 			"internal/node", "actors/...", "tests/sim", "cluster/...", "storage/...", "envelope/...", "wire/...", "client/...", "bench/...",
 			"internal/moving/accountfile/nango", "internal/audit", "internal/backup/...", "internal/cli/...", "internal/connect", "internal/connect/exchange", "internal/events/...",
 			"internal/integrationcheck", "internal/mcpgateway", "internal/model/listing", "internal/monitoring/...", "internal/oauth/...",
-			"internal/outgoing", "internal/proxy", "internal/registry/...", "internal/web/...",
+			"internal/outgoing", "internal/proxy", "internal/registry/...", "internal/web/...", "internal/connect/scenarios", "internal/fencing/scenarios",
 		},
 	},
 	{

@@ -215,6 +215,7 @@ var importRules = []importRule{
 	{folder: "internal/cli/server", neverItself: behindTheAPI},
 	{folder: "internal/cli", neverItself: behindTheAPI},
 	{folder: "internal/node/nodetest"},
+	{folder: "internal/events/scenarios"},
 	{folder: "tests/sim"},
 	{folder: "cmd", ours: []string{"internal/cli"}},
 	{folder: "scripts/generate", ours: []string{}}, // It must run while other packages do not compile.

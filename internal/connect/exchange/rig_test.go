@@ -40,12 +40,9 @@ type rig struct {
 func inRig(t *testing.T, nodes []string, test func(r *rig)) {
 	synctest.Test(t, func(t *testing.T) {
 		p := &provider{newest: map[string]string{}, gates: map[string]*gate{}, scope: "write_orders"}
-		r := &rig{T: t, provider: p, at: nodes[0], cluster: nodetest.New(t, nodetest.Options{Shards: shards, Providers: p})}
-		if len(nodes) == 1 {
-			r.startAlone()
-		} else {
-			r.cluster.Start(nodes...)
-			r.cluster.Balance()
+		c := nodetest.Start(t, nodetest.Options{Alone: len(nodes) == 1, Shards: shards, Providers: p})
+		r := &rig{T: t, provider: p, at: nodes[0], cluster: c}
+		if len(nodes) > 1 {
 			r.at = nodes[(slices.Index(nodes, r.leader())+1)%len(nodes)]
 		}
 		r.put("shopify", integration.Spec{Provider: "shopify", Scopes: []string{"write_orders"}})
@@ -62,7 +59,7 @@ var (
 )
 
 func (r *rig) startAlone() {
-	r.must(r.cluster.Open(r.Context(), r.cluster.Config(r.at, true)))
+	r.cluster.Start(r.at)
 	r.cluster.Settle()
 }
 

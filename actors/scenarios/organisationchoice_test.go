@@ -1,0 +1,61 @@
+package scenarios
+
+import (
+	"testing"
+	"time"
+
+	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/wire"
+)
+
+// earlierConsentRules describe a provider that ascribes all companies to earlier consents.
+const earlierConsentRules = `"facts": {"consent": "expires_in"}, "holder_id": "request.sub", "organisation_id": "element.id",
+	"facts_request": {"url": "https://api.example/me", "list_path": "companies", "fields": {"company": "id"}, "match": {"consent": "consent"}}`
+
+// consentAndChoose lets ada follow a link. It expects some number of choices, and takes the last.
+func (r *profiles) consentAndChoose(n wire.NewLink, choices int) {
+	r.T.Helper()
+	n.Integration = "crm"
+	visit := r.Invite(n).Answer("code", "ada")
+	got := visit.Return("n1")
+	if len(got.Choices) != choices {
+		r.T.Fatalf("%s/%s gets %s with the choices %v, want %d", n.Tenant, n.Account, got.Outcome, got.Choices, choices)
+	}
+	if choices > 0 {
+		_, err := r.Core("n1").Connect.Choose(r.T.Context(), got.Again, visit.Cookie, choices)
+		r.Must(err)
+		got = visit.Return("n1")
+	}
+	if got.Outcome != connect.OutcomeDone {
+		r.T.Fatalf("%s/%s gets %s %s", n.Tenant, n.Account, got.Outcome, got.Reason)
+	}
+}
+
+func TestALinkAsksWhereItWouldHaveToGuessTheOrganisation(t *testing.T) {
+	withProfiles(t, 1, func(t *testing.T, r *profiles) {
+		list := func(companies ...string) { r.change(func(p *companyProvider) { p.companies = companies }) }
+		books := wire.NewLink{Tenant: "acme", Account: "books"}
+		r.integrate("crm", consentEndpoints, earlierConsentRules)
+		r.consentAndChoose(wire.NewLink{Tenant: "trial", Account: "trial"}, 0)
+		r.consentAndChoose(books, 1)
+		r.wantFound("fact=company:c1", "books", "trial")
+
+		list("c1", "c2", "c3")
+		r.consentAndChoose(books, 0)
+		r.consentAndChoose(wire.NewLink{Tenant: "acme", Account: "twin", OnDuplicate: "reconnect"}, 0)
+		r.wantFound("tenant=acme", "books")
+		r.wantFound("fact=company:c1", "books", "trial")
+		r.consentAndChoose(wire.NewLink{Tenant: "globex", Account: "other", OnDuplicate: "reconnect"}, 3)
+		r.wantFound("fact=company:c3", "other")
+
+		list("c2")
+		time.Sleep(time.Second)
+		_, err := r.Core("n1").Accounts().Describe(t.Context(), model.Ref{Tenant: "acme", ID: "books"}, true)
+		r.Must(err)
+		r.wantFound("unusable=true", "books")
+		r.consentAndChoose(books, 1)
+		r.wantFound("unusable=true")
+		r.wantFound("fact=company:c2", "books")
+	})
+}
