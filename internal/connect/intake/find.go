@@ -24,6 +24,10 @@ type Match struct {
 	Likeness Likeness
 }
 
+func (m *Match) hasLastingGrant() bool {
+	return m.Kind == model.KindOAuth2 && !isShortLived(&m.Account)
+}
+
 // Newest returns the match whose tokens can have worked until now, or nil if there are no matches.
 func Newest(all []Match) *Match {
 	if len(all) == 0 {
@@ -58,7 +62,7 @@ func (s *Service) AccountsOfShop(ctx context.Context, in *integration.Integratio
 		return nil, nil
 	}
 	found, err := s.find(ctx, in, model.Query{Tenant: tenant, Integration: in.ID}, External{Variables: variables})
-	return slices.DeleteFunc(found, func(m Match) bool { return m.Kind != model.KindOAuth2 || isShortLived(&m.Account) }), err
+	return slices.DeleteFunc(found, func(m Match) bool { return !m.hasLastingGrant() }), err
 }
 
 // NamesShop reports whether a consent invalidates earlier tokens, and its variables say whose, as at Shopify.

@@ -24,6 +24,8 @@ func (a *admission) notify(ctx context.Context, d Decision) {
 	if a.holder != nil && a.isInDoubt(ctx) {
 		a.check(ctx, a.holder.Ref)
 	}
+	// A refused grant has not touched the previous account, unless consents invalidate each other.
+	concernsPrevious := s.Previous != nil && (s.Invalidates || d.Refusal == nil)
 	switch p := s.Previous; {
 	case d.Action == Identify && !s.IsInstall:
 		a.check(ctx, a.grant.Ref)
@@ -34,7 +36,7 @@ func (a *admission) notify(ctx context.Context, d Decision) {
 		if d.Waits {
 			a.check(ctx, a.grant.Ref)
 		}
-	case a.grant.hasWaited() && a.holder == nil && p != nil && p.HasNewerTokens && !s.IsLent && !s.IsOutdated:
+	case a.grant.hasWaited() && a.holder == nil && concernsPrevious && p.HasNewerTokens && !s.IsLent && !s.IsOutdated:
 		a.check(ctx, a.previous.Ref)
 	}
 	for i := range a.matches {
@@ -111,9 +113,16 @@ func (s *Service) NoteLostAnswer(ctx context.Context, in *integration.Integratio
 	if target != (model.Ref{}) {
 		s.check(ctx, target)
 	}
-	matches, err := s.AccountsOfShop(ctx, in, "", variables)
+	if !NamesShop(in) {
+		return nil
+	}
+	matches, err := s.find(ctx, in, model.Query{Integration: in.ID}, External{Variables: variables})
+	// An imported session token brings the shop's token too, unless the integration asks for another type.
+	exchangesForShop := in.Entry.TokenParams["requested_token_type"] == ""
 	for i := range matches {
-		if m := &matches[i]; m.State == model.StateActive && m.Ref != target {
+		m := &matches[i]
+		hasShopsToken := m.hasLastingGrant() || m.Kind == model.KindTokenExchange && exchangesForShop
+		if hasShopsToken && m.State == model.StateActive && m.Ref != target {
 			_, failed := s.cfg.Accounts.CheckGrant(ctx, m.Ref)
 			if !errors.Is(failed, model.ErrNotFound) {
 				err = errors.Join(err, failed)

@@ -83,7 +83,21 @@ func (g *Grant) mayBeSame(w *Waiting) bool {
 // false and does nothing if a waiting grant may be the same: a person who has consented twice and confirms the second
 // consent must not lose it.
 func (s *Service) Revoke(ctx context.Context, g Grant) (isHandedOver bool, err error) {
-	if isAwaited, err := s.anyWaiting(func([]byte) bool { return true }, g.mayBeSame); isAwaited || err != nil {
+	return s.revokeUnlessAwaited(ctx, g, g.mayBeSame)
+}
+
+// revokeRefused is like [Service.Revoke] for the grant of a request. An install can wait for days, so it does not
+// delay a revocation that cannot reach its tokens.
+func (a *admission) revokeRefused(ctx context.Context, g Grant) (isHandedOver bool, err error) {
+	revokesOnlyOwn := revocationrules.Of(&a.integration.Entry).RevokesSingleTokens() && !model.RefreshTokenOf(g.Credential).IsZero()
+	return a.revokeUnlessAwaited(ctx, g, func(w *Waiting) bool {
+		isInstall := w.Target == model.Ref{}
+		return g.mayBeSame(w) && !(isInstall && revokesOnlyOwn)
+	})
+}
+
+func (s *Service) revokeUnlessAwaited(ctx context.Context, g Grant, mayBeHarmed func(*Waiting) bool) (isHandedOver bool, err error) {
+	if isAwaited, err := s.anyWaiting(func([]byte) bool { return true }, mayBeHarmed); isAwaited || err != nil {
 		return false, err
 	}
 	err = s.cfg.Accounts.Discard(ctx, g.Import)
@@ -114,7 +128,7 @@ func (a *admission) discard(ctx context.Context, refusal error) (isDone bool, er
 			g.User, err = a.userOf(ctx, g.Ref)
 		}
 		if err == nil {
-			isDone, err = a.Revoke(ctx, g)
+			isDone, err = a.revokeRefused(ctx, g)
 		}
 	}
 	if err != nil && !errors.Is(err, context.Canceled) {
