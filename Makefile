@@ -150,8 +150,8 @@ soak-packages: ## run the random tests beside the code with many seeds
 	$(GO) test -count 1 -timeout 2h -run TestDamageAnywhere ./storage -damage.places 100 -damage.seed $(FIRST)
 	$(GO) test -count 1 -run TestCrashInAnyStepOfAReplacement ./cluster/consensus -replacement.seed $(FIRST)
 	$(GO) test -count 1 -timeout 2h -run TestWhatWasEndedStaysEnded ./internal/registry/scenarios -ending.seeds $(SEEDS)
-	$(GO) test -count 1 -timeout 2h -run TestEveryWayIn ./internal/node -waysin.first $(FIRST) -waysin.seeds 1000
-	$(GO) test -count 1 -timeout 2h -run TestEveryWayIn ./internal/node -waysin.first $(FIRST) -waysin.seeds 1000 -waysin.nodes 3
+	$(GO) test -count 1 -timeout 2h -run TestEveryWayInWithMoreSeeds ./tests/behaviour -first $(FIRST) -seeds 1000
+	$(GO) test -count 1 -timeout 2h -run TestEveryWayInWithMoreSeeds ./tests/behaviour -first $(FIRST) -seeds 1000 -nodes 3
 	$(GO) test -count 1 -run TestEntriesReadForEachAccount ./actors/schedule -backlog.entries 1000000
 	$(GO) test -count 1 -timeout 2h -run TestNoGrantIsLostWhileAccountsChangeSides ./internal/cli -sides.seeds $(SEEDS)
 
@@ -204,6 +204,10 @@ vuln: ## look for known vulnerabilities that the code can reach
 .PHONY: bench
 bench: ## run the benchmarks; BENCH=regexp, PKG=./storage
 	$(GO) test -run '^$$' -bench '$(BENCH)' -benchmem -timeout 60m $(PKG)
+
+.PHONY: compare-behaviour
+compare-behaviour: ## play the same scripts against the previous release and the checkout; SCRIPTS=160
+	TEST_PROGRAMS=all $(GO) test -count 1 -timeout 2h -run 'TestCompared|TestEveryDifference' ./tests/behaviour -seeds $(or $(SCRIPTS),160)
 
 .PHONY: compare-cost
 compare-cost: ## compare the cost of a refresh and of a read with the previous release; AGAINST=revision

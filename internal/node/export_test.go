@@ -12,7 +12,6 @@ import (
 
 	"github.com/grantd/grantd/internal/audit"
 	"github.com/grantd/grantd/internal/config"
-	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/monitoring/health"
 	"github.com/grantd/grantd/internal/monitoring/metrics"
@@ -46,11 +45,6 @@ func Metrics(n *Node) prometheus.Collector {
 	reg.MustRegister(n.collectors()...)
 	httpapi.New(httpapi.Deps{Connect: n.core.Connect, Registry: n.core.Registry}, httpapi.Options{Registerer: reg})
 	return reg
-}
-
-// AdjustWaysIn lets a test change the parts of package intake, and the limit of unclaimed installs.
-func (c *CoreConfig) AdjustWaysIn(adjust func(*intake.Config), maxUnclaimed int) {
-	c.adjustIntake, c.maxUnclaimed = adjust, maxUnclaimed
 }
 
 // SaveLocal writes a record of one node alone.

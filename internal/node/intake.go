@@ -17,8 +17,8 @@ func (core *Core) newIntake(c CoreConfig) *intake.Service {
 		Identify:           func(ctx context.Context, g intake.Grant) error { return core.installReceiver.KeepUnidentified(ctx, g) },
 		IsOnlyGrantRefused: core.isOnlyGrantRefused,
 	}
-	if c.adjustIntake != nil {
-		c.adjustIntake(&cfg)
+	if c.AdjustIntake != nil {
+		c.AdjustIntake(&cfg)
 	}
 	return intake.New(cfg)
 }

@@ -40,7 +40,7 @@ var suites = []*suite{
 		name: "simulations", about: "nodes and clusters in virtual time, with fixed seeds", goAlone: true,
 		env: lessGarbageCollection, flags: oneProcessor,
 		tests: []pattern{
-			"tests/sim", "internal/node", "actors", "internal/connect/exchange", "cluster/consensus", "cluster/placement",
+			"tests/sim", "tests/behaviour", "internal/node", "actors", "internal/connect/exchange", "cluster/consensus", "cluster/placement",
 			"internal/fencing/scenarios", "actors/scenarios", "internal/registry/scenarios", "internal/connect/scenarios", "internal/events/scenarios",
 		},
 	},
@@ -60,7 +60,7 @@ var suites = []*suite{
 		env:   append([]string{"CGO_ENABLED=1", "GORACE=atexit_sleep_ms=0"}, lessGarbageCollection...),
 		flags: append([]string{"-race", "-short"}, oneProcessor...),
 		tests: []pattern{
-			"internal/node", "actors/...", "tests/sim", "cluster/...", "storage/...", "envelope/...", "wire/...", "client/...", "bench/...",
+			"internal/node", "actors/...", "tests/sim", "tests/behaviour", "cluster/...", "storage/...", "envelope/...", "wire/...", "client/...", "bench/...",
 			"internal/moving/accountfile/nango", "internal/audit", "internal/backup/...", "internal/cli/...", "internal/connect", "internal/connect/exchange", "internal/events/...",
 			"internal/integrationcheck", "internal/mcpgateway", "internal/model/listing", "internal/monitoring/...", "internal/oauth/...",
 			"internal/outgoing", "internal/proxy", "internal/registry/...", "internal/web/...", "internal/connect/scenarios", "internal/fencing/scenarios",
@@ -94,7 +94,7 @@ var suites = []*suite{
 		tests: []pattern{
 			"tests/cluster:TestNodesAreUpgradedOneByOne", "tests/cluster:TestEveryRecordSurvivesMixedVersions",
 			"tests/cluster:TestEarlierNodeNeverGivesTheDefaultTokenForANarrowOne", "tests/cluster:TestAccountsOfAnEarlierReleaseGetTheirHolders",
-			"tests/released",
+			"tests/released", "tests/behaviour:TestCompared*",
 		},
 	},
 }

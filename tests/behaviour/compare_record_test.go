@@ -1,0 +1,169 @@
+package behaviour
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"io"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/grantd/grantd/bench/strict"
+	"github.com/grantd/grantd/tests/released/lockstep"
+	"github.com/grantd/grantd/tests/released/transcript"
+	"github.com/grantd/grantd/wire"
+)
+
+const (
+	// settleTime is enough for what grantd does in the background after a step.
+	settleTime = 70 * time.Second
+	// recoveryTime is enough for its retries after the provider has failed.
+	recoveryTime = 5 * time.Minute
+)
+
+// recorder is an installation of one version that notes all that passes between grantd and the others.
+type recorder struct {
+	*lockstep.Remote
+	normaliser
+	p      *player
+	step   transcript.Step
+	cursor string // of the events
+}
+
+// record plays a script against a program of package lockstep. The set-up counts as a part of the first step.
+func record(t *testing.T, program string, s script) (steps []transcript.Step) {
+	synctest.Test(t, func(t *testing.T) {
+		provider, err := strict.New(providerOptions)
+		p := newPlayer(t, s)
+		p.must(err)
+		defer provider.Close()
+		p.openMarket(provider)
+		r := &recorder{normaliser: newNormaliser(p.market), p: p, step: transcript.Step{}, cursor: "start"}
+		r.Remote = lockstep.Start(t, program, http.HandlerFunc(r.serveProvider))
+		p.setUp(r, wire.Secret(r.AdminKey))
+		for i, step := range s.steps {
+			p.do(i, step)
+			r.settle(step)
+			for slices.Contains(r.noteEvents(), "link:failed") { // Its grant is revoked by the same sweep or by the next one.
+				r.Sleep(settleTime)
+			}
+			r.noteAccounts()
+			steps = append(steps, r.step)
+			r.step = transcript.Step{}
+		}
+	})
+	return steps
+}
+
+// settle waits for the effects of a step. A pause and a failure of the provider last through the next step.
+func (r *recorder) settle(s scriptStep) {
+	if s.kind == "pause" || s.kind == "identity-fails" {
+		return
+	}
+	if r.p.traffic.isPaused.Load() {
+		r.p.judge.resume()
+	}
+	if r.p.market.IdentityFails() {
+		r.Sleep(recoveryTime)
+	}
+	r.Sleep(settleTime)
+}
+
+func (r *recorder) Restart(string) { r.Remote.Restart() }
+
+func (r *recorder) Transport(string) http.RoundTripper { return r }
+
+// RoundTrip notes an answer of grantd. Of the answers to a poll, only the last one counts.
+func (r *recorder) RoundTrip(req *http.Request) (*http.Response, error) {
+	res, err := r.Remote.RoundTrip(req)
+	r.p.must(err)
+	got := map[string]any{"status": res.StatusCode, "body": r.decode(r.peek(&res.Body))}
+	for _, name := range []string{"Content-Type", "Cache-Control", "Authorization", "Grantd-Error"} {
+		if value := res.Header.Get(name); value != "" {
+			got[name] = r.text(value)
+		}
+	}
+	if to, err := res.Location(); err == nil {
+		got["to"] = r.text(to.Host + to.Path)
+		if to.Path == "/authorize" {
+			r.step.Add(transcript.Provider+"GET "+to.Host+to.Path, r.form(to.Query()))
+		} else {
+			got["query"] = r.form(to.Query())
+		}
+	}
+	name := "answer " + req.Method + " " + r.text(req.URL.Path)
+	if req.Method == http.MethodGet && strings.HasPrefix(req.URL.Path, "/v1/") {
+		delete(r.step, name)
+	}
+	r.step.Add(name, got)
+	return res, nil
+}
+
+// peek returns a body, and leaves it for its reader.
+func (r *recorder) peek(body *io.ReadCloser) []byte {
+	content, err := io.ReadAll(*body)
+	r.p.must(err)
+	*body = io.NopCloser(bytes.NewReader(content))
+	return content
+}
+
+// serveProvider notes a request. Its name has the token that it is about, because requests about different tokens have no order.
+func (r *recorder) serveProvider(w http.ResponseWriter, req *http.Request) {
+	body := r.peek(&req.Body)
+	isRetried := req.Method == http.MethodGet && r.p.market.IdentityFails()
+	r.p.market.ServeHTTP(w, req)
+	req.Header.Del("User-Agent") // It has the version.
+	bearer, _ := strings.CutPrefix(req.Header.Get("Authorization"), "Bearer ")
+	about := cmp.Or(req.Form.Get("refresh_token"), req.Form.Get("token"), req.Form.Get("grant_type"), bearer)
+	name := transcript.Provider + req.Method + " " + req.URL.Host + req.URL.Path + " " + r.text(about)
+	if isRetried { // The number of retries depends on a random backoff.
+		name += " failing"
+	}
+	if isRetried || req.URL.Path == "/revoke" { // A token can only be revoked once.
+		delete(r.step, name)
+	}
+	r.step.Add(name, map[string]any{"header": r.form(req.Header), "query": r.form(req.URL.Query()), "form": r.form(req.PostForm), "body": r.decode(body)})
+}
+
+// noteAccounts notes each account, and what the provider knows about its token.
+func (r *recorder) noteAccounts() {
+	for _, name := range accountNames {
+		status, body := r.p.send(r.Remote, "GET /v1/accounts/"+name)
+		if status == http.StatusNotFound {
+			continue
+		}
+		r.step.Add("account "+name, r.decode(body))
+		status, body = r.p.send(r.Remote, "GET /v1/accounts/"+name+"/token")
+		token := strictToken.FindString(string(body))
+		switch invalidated := r.p.market.GrantOf(token).Invalidated; {
+		case status != http.StatusOK:
+			r.step.Add("token "+name, status)
+		case invalidated != "":
+			r.step.Add("token "+name, r.text(token)+" invalid by "+string(invalidated))
+		default:
+			r.step.Add("token "+name, r.text(token))
+		}
+	}
+}
+
+// noteEvents notes the new events, and returns their types. Those of different accounts have no order.
+func (r *recorder) noteEvents() (types []string) {
+	status, body := r.p.send(r.Remote, "GET /v1/events?limit=1000&wait=0s&after="+url.QueryEscape(r.cursor))
+	var list wire.EventList
+	var raw struct{ Events []json.RawMessage }
+	if err := errors.Join(json.Unmarshal(body, &list), json.Unmarshal(body, &raw)); err != nil || status != http.StatusOK {
+		r.p.t.Fatalf("the events: status %d, %s, %v", status, body, err)
+	}
+	for i, e := range list.Events {
+		types = append(types, e.Type)
+		r.step.Add(transcript.Event+e.Type+" "+e.Data.Account, r.decode(raw.Events[i]))
+	}
+	r.cursor = list.Next
+	return types
+}

@@ -1,0 +1,143 @@
+package behaviour
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+
+	"github.com/grantd/grantd/internal/node/nodetest"
+	"github.com/grantd/grantd/tests/released/history"
+	"github.com/grantd/grantd/tests/released/lockstep"
+	"github.com/grantd/grantd/tests/released/transcript"
+)
+
+const repository = "../.."
+
+// comparedScripts reach what random scripts rarely do. The first six show the regressions of release 1.2.0.
+var comparedScripts = map[string]string{
+	"a person's token is asked for":         "shops online-tokens; import-token ada acme/a user=u",
+	"a session token has facts":             "shops; import-token ada acme/a plan=free",
+	"an organisation is of an old consent":  "independent other-consents; link ada acme/a orgs=x; link ada globex/a orgs=x",
+	"an imported organisation is gone":      "independent organisations; import ada acme/a org=x orgs=x+y; link ada acme/a orgs=y",
+	"the identity request fails":            "latest-only; link ada acme/a; identity-fails for=1s; link ada acme/a",
+	"an OpenID server gives offline access": "independent id-tokens offline-access; link ada acme/a; refresh acme/a",
+
+	"a token is refreshed before it expires": "independent; link ada acme/a lifetime=20m; wait for=25m",
+	"a reinstall is claimed with a scope":    "latest-only; link ada acme/a; install ada; claim acme/a further-scope",
+	"a session token's shop installs":        "shops; import-token ada acme/a audience=api; install ada",
+	"all calls for a working account":        "independent; link ada acme/a user=u label=red; link bob acme/b" + allCalls(),
+	"all calls for a revoked grant":          "independent; link ada acme/a; uninstall ada silent" + allCalls(),
+	"all calls for a disconnected account":   "one-grant; link ada acme/a; disconnect acme/a" + allCalls(),
+	"all calls for an API key":               "key-forms; link ada acme/a" + allCalls(),
+}
+
+// allCalls returns a step for each call. The account is handed back last, because grantd does not refresh it afterwards.
+func allCalls() (steps string) {
+	for _, name := range callNames {
+		if name != "hand-back" {
+			steps += "; " + name + " acme/a"
+		}
+	}
+	return steps + "; hand-back acme/a; adopt acme/a"
+}
+
+func TestComparedWithThePreviousRelease(t *testing.T) {
+	nodetest.Long(t)
+	releases := history.Releases()
+	c := newComparison(t, lockstep.Release(t, repository, releases[len(releases)-1]), readCorrections(t))
+	for _, listed := range c.corrections {
+		t.Run("listed/"+listed.reason, func(t *testing.T) {
+			t.Parallel()
+			failure, used := c.play(t, parseScript(t, listed.example))
+			if failure != "" {
+				t.Error(failure)
+			} else if !slices.Contains(used, listed) {
+				t.Errorf("the example no longer shows this difference; remove the entry from %s", correctionsFile)
+			}
+		})
+	}
+	for name, text := range comparedScripts {
+		t.Run("written/"+name, func(t *testing.T) {
+			t.Parallel()
+			if failure, _ := c.play(t, parseScript(t, text)); failure != "" {
+				t.Error(failure)
+			}
+		})
+	}
+	c.playSeeds(t, cmp.Or(*seedCount, quickSeeds))
+}
+
+// TestComparedWithItself shows that chance and the load of the machine make no difference.
+func TestComparedWithItself(t *testing.T) {
+	nodetest.Long(t)
+	newComparison(t, lockstep.Checkout(t), nil).playSeeds(t, max(*seedCount/10, 2))
+}
+
+// comparison plays scripts against an earlier program and the checkout.
+type comparison struct {
+	earlier, checkout string
+	document          *transcript.Document
+	corrections       []*correction
+	played, compared  atomic.Int64 // steps
+}
+
+func newComparison(t *testing.T, earlier string, corrections []*correction) *comparison {
+	c := &comparison{earlier: earlier, checkout: lockstep.Checkout(t), corrections: corrections}
+	synctest.Test(t, func(t *testing.T) {
+		p := newPlayer(t, script{})
+		_, text := p.send(lockstep.Start(t, earlier, http.NotFoundHandler()), "GET /openapi.json")
+		var err error
+		c.document, err = transcript.ReadDocument(text)
+		p.must(err)
+	})
+	t.Cleanup(func() { t.Logf("compared %d of %d steps", c.compared.Load(), c.played.Load()) })
+	return c
+}
+
+func (c *comparison) playSeeds(t *testing.T, count uint64) {
+	for seed := *firstSeed; seed < *firstSeed+count; seed++ {
+		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
+			t.Parallel()
+			checkAndShrink(t, releasedScriptOf(seed), func(s script) string {
+				failure, _ := c.play(t, s)
+				return failure
+			})
+		})
+	}
+}
+
+// play returns the first step's differences that no correction explains, or "", and the corrections that it has met.
+func (c *comparison) play(t *testing.T, s script) (failure string, used []*correction) {
+	earlier, later := record(t, c.earlier, s), record(t, c.checkout, s)
+	c.played.Add(int64(len(s.steps)))
+	for i, step := range s.steps {
+		if hasIncident(earlier[i]) && hasIncident(later[i]) { // grantd draws the accounts that it tries again.
+			break
+		}
+		soFar := s
+		soFar.steps = s.steps[:i+1]
+		lines := c.document.Differences(earlier[i], later[i])
+		unexplained, met := explain(c.corrections, soFar.String(), lines)
+		used = append(used, met...)
+		if slices.ContainsFunc(met, func(listed *correction) bool { return listed.diverges }) {
+			break
+		}
+		if len(unexplained) > 0 {
+			return fmt.Sprintf("step %d (%s) differs, earlier => checkout:\n%s", i, step, strings.Join(unexplained, "\n")), used
+		}
+		c.compared.Add(1)
+	}
+	return "", used
+}
+
+func hasIncident(step transcript.Step) bool {
+	return slices.ContainsFunc(accountNames, func(name string) bool {
+		account, _ := step["account "+name].(map[string]any)
+		return account["incident"] != nil
+	})
+}

@@ -1,0 +1,139 @@
+package behaviour
+
+import (
+	"context"
+	"encoding/json"
+	"sync/atomic"
+	"time"
+
+	"github.com/grantd/grantd/internal/connect/exchange"
+	"github.com/grantd/grantd/internal/connect/intake"
+	"github.com/grantd/grantd/internal/connect/records"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/feature"
+	"github.com/grantd/grantd/internal/node"
+	"github.com/grantd/grantd/internal/node/nodetest"
+)
+
+// faults disturbs the calls of package intake to the rest of a single node, while a step with a fault runs:
+//
+//   - slow-read, slow-search, slow-import, slow-import-answer: the first such call is delayed, so that the next step overtakes it.
+//   - failed-search: a shard has no leader.
+//   - unanswered-import: the import takes effect only after its caller has given up.
+//   - clock-ahead: the consent is recorded by a clock that is an hour ahead.
+type faults struct{ step atomic.Pointer[scriptStep] }
+
+func (f *faults) begin(s scriptStep) (end func()) {
+	f.step.Store(&s)
+	return func() { f.step.CompareAndSwap(&s, nil) }
+}
+
+func (f *faults) has(fault string) bool {
+	s := f.step.Load()
+	return s != nil && s.trait("fault") == fault
+}
+
+func (f *faults) delay(fault string) {
+	if s := f.step.Load(); f.has(fault) && f.step.CompareAndSwap(s, nil) {
+		time.Sleep(s.duration("for", 3*time.Second))
+	}
+}
+
+func (p *player) injectFaults(cfg *node.CoreConfig) {
+	if p.is("one-place") {
+		cfg.MaxUnclaimed = 1
+	}
+	cfg.AdjustIntake = func(c *intake.Config) {
+		c.Accounts, c.KV = faultyAccounts{c.Accounts, p}, faultyLocks{c.KV, p}
+		if p.is("old-cluster") {
+			c.Require = feature.Gate{Nodes: func() []feature.Node { return []feature.Node{{Name: "old", Level: feature.Release1_2}} }}.Require
+		}
+	}
+}
+
+// intakeAccounts can be embedded, although it has a method named Accounts.
+type intakeAccounts = intake.Accounts
+
+type faultyAccounts struct {
+	intakeAccounts
+	p *player
+}
+
+func (a faultyAccounts) Account(ctx context.Context, ref model.Ref) (model.AccountView, error) {
+	a.p.faults.delay("slow-read")
+	return a.intakeAccounts.Account(ctx, ref)
+}
+
+func (a faultyAccounts) Accounts(ctx context.Context, q model.Query) (model.Page, error) {
+	if a.p.faults.has("failed-search") {
+		return model.Page{}, model.ErrNoQuorum
+	}
+	a.p.faults.delay("slow-search")
+	return a.intakeAccounts.Accounts(ctx, q)
+}
+
+func (a faultyAccounts) Import(ctx context.Context, in model.Import) (model.AccountView, bool, error) {
+	if a.p.faults.has("unanswered-import") {
+		<-ctx.Done()
+		time.AfterFunc(7*time.Second, func() { _, _, _ = a.intakeAccounts.Import(a.p.t.Context(), in) })
+		return model.AccountView{}, false, model.ErrUnknownOutcome
+	}
+	a.p.faults.delay("slow-import")
+	defer a.p.faults.delay("slow-import-answer")
+	return a.intakeAccounts.Import(ctx, in)
+}
+
+// Discard checks its argument, because the actors ignore this mistake, and the provider would not see it.
+func (a faultyAccounts) Discard(ctx context.Context, in model.Import) error {
+	if in.Ref == (model.Ref{}) {
+		a.p.judge.report("the grant of an install is discarded like that of a link")
+	}
+	return a.intakeAccounts.Discard(ctx, in)
+}
+
+func (a faultyAccounts) NoteReplaced(ctx context.Context, ref model.Ref, generation uint64) error {
+	if a.p.is("old-cluster") {
+		return model.ErrEarlierVersion
+	}
+	return a.intakeAccounts.NoteReplaced(ctx, ref, generation)
+}
+
+// oldLeader lets the import of a session token replace a working grant, as release 1.2.0 does.
+type oldLeader struct{ exchange.ImportAccounts }
+
+func (l oldLeader) Import(ctx context.Context, in model.Import) (model.AccountView, bool, error) {
+	token := in.Credential.(model.TokenExchange)
+	token.Audience = "other" // This version spares the grant only for a plain session token.
+	in.Credential = token
+	return l.ImportAccounts.Import(ctx, in)
+}
+
+// importTokenAtOldLeader bypasses the HTTP API, in which a single node has no older leader.
+func (p *player) importTokenAtOldLeader(i int, s scriptStep, facts map[string]string) {
+	core := p.c.Core(p.at(i))
+	in, _ := core.Registry.Integrations.Integration(s.integration())
+	token := model.NewSecret(p.sessionToken(s.person, p.code(i, s.person, "read")).Reveal())
+	importer := exchange.Importer{Accounts: oldLeader{core.Accounts()}, AtLeader: core.Exchange, HasOldLeader: func() bool { return true }}
+	_, _, err := importer.Import(nodetest.Within(p.t, time.Minute), model.Import{
+		Ref: model.Ref{Tenant: s.tenant(), ID: s.id()}, Integration: in.ID, Variables: map[string]string{"shop": s.person}, Facts: facts,
+		Credential: model.TokenExchange{SubjectToken: token, SubjectTokenType: in.SessionTokenType()},
+	}, in)
+	p.replied(i, replyOf(err))
+}
+
+type faultyLocks struct {
+	records.KV
+	p *player
+}
+
+func (kv faultyLocks) Put(ctx context.Context, key string, expect uint64, value []byte) (rev uint64, err error) {
+	if kv.p.faults.has("clock-ahead") {
+		var lock map[string]any
+		kv.p.must(json.Unmarshal(value, &lock))
+		ahead := time.Now().Add(time.Hour)
+		lock["last"] = map[string]any{"sent_at": ahead, "received_at": ahead}
+		value, err = json.Marshal(lock)
+		kv.p.must(err)
+	}
+	return kv.KV.Put(ctx, key, expect, value)
+}

@@ -1,0 +1,94 @@
+package behaviour
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+
+	"github.com/grantd/grantd/bench/strict/stricttest"
+	"github.com/grantd/grantd/wire"
+)
+
+var (
+	personNames  = []string{"ada", "ada", "bob"}
+	accountNames = []string{"acme/a", "acme/b", "globex/a"}
+
+	// A kind that stands more often is drawn more often.
+	oauthSteps = []string{
+		"link", "link", "link", "link", "confirm", "confirm", "confirm", "install", "install", "claim", "claim", "claim", "exchange", "exchange",
+		"device", "import", "import-token", "refresh", "wrong-user", "uninstall", "identity-fails", "pause", "disconnect", "delete", "restart", "wait",
+		"revoke-all",
+	}
+	keySteps = []string{"link", "link", "link", "confirm", "confirm", "wrong-user", "disconnect", "delete", "restart", "wait"}
+)
+
+func scriptOf(seed uint64) script {
+	modes := []stricttest.Mode{stricttest.Independent, stricttest.OneGrant, stricttest.LatestOnly, stricttest.Shops, stricttest.OneToken, keyForms, stricttest.LatestOnly, stricttest.Shops}
+	return drawScript(rand.New(rand.NewPCG(seed, 0)), modes[seed%uint64(len(modes))])
+}
+
+func drawScript(r *rand.Rand, mode stricttest.Mode) script {
+	kinds := oauthSteps
+	if mode == keyForms {
+		kinds = keySteps
+	}
+	s := script{mode: mode, forbidTransfers: r.IntN(4) == 0}
+	// A script leaves some kinds out, and may have one person only, so that the other steps meet more often.
+	isLeftOut := map[string]bool{}
+	for _, kind := range kinds {
+		isLeftOut[kind] = !slices.Contains([]string{"link", "confirm", "claim"}, kind) && r.IntN(5) < 2
+	}
+	people := personNames[:len(personNames)-r.IntN(3)/2]
+	for length := 5 + r.IntN(20); len(s.steps) < length; {
+		if kind := kinds[r.IntN(len(kinds))]; !isLeftOut[kind] && s.isReadyFor(kind) {
+			s.steps = append(s.steps, drawStep(r, kind, mode, people))
+		}
+	}
+	return s
+}
+
+// isReadyFor reports whether one of the last steps may have left something for a kind of step.
+func (s script) isReadyFor(kind string) bool {
+	last := s.steps[max(len(s.steps)-4, 0):]
+	switch kind {
+	case "confirm", "wrong-user":
+		return slices.ContainsFunc(last, func(step scriptStep) bool { return step.confirms })
+	case "claim":
+		return slices.ContainsFunc(last, isKind("install"))
+	}
+	return true
+}
+
+func drawStep(r *rand.Rand, kind string, mode stricttest.Mode, people []string) scriptStep {
+	s, isOAuth := scriptStep{kind: kind}, mode != keyForms
+	isOneOf := func(kinds string) bool { return slices.Contains(strings.Fields(kinds), kind) }
+	oneOf := func(values ...string) string { return values[r.IntN(len(values))] }
+	sometimes := func() bool { return r.IntN(4) == 0 }
+	if isOneOf("link install exchange device import import-token uninstall") {
+		s.person = oneOf(people...)
+	}
+	if isOneOf("link claim exchange device import import-token refresh disconnect delete") {
+		s.account = oneOf(accountNames...)
+	}
+	if isOneOf("confirm wrong-user claim") && sometimes() {
+		s.back = 1
+	}
+	if isOneOf("link claim device") {
+		s.onDuplicate = oneOf("", "", wire.DuplicateAdd, wire.DuplicateReconnect, wire.DuplicateRefuse)
+	}
+	if isOneOf("link claim exchange") {
+		s.allowsOthers = sometimes()
+		s.addsScope = isOAuth && sometimes()
+	}
+	if isOneOf("link claim") { // A claim always has a confirm_url. With this, its confirmation is a step of its own.
+		s.confirms = r.IntN(2) == 0
+	}
+	s.overlaps = isOneOf("link install exchange") && isOAuth && sometimes()
+	if s.overlaps {
+		s.late = stricttest.Message(oneOf("", string(stricttest.TokenRequest), string(stricttest.IdentityAnswer)))
+	}
+	s.losesAnswer = isOneOf("link install exchange") && isOAuth && r.IntN(16) == 0
+	s.isStranger = kind == "claim" && r.IntN(12) == 0
+	s.isSilent = kind == "uninstall" && mode == stricttest.Shops && r.IntN(2) == 0
+	return s
+}

@@ -1,0 +1,84 @@
+package behaviour
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"slices"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/grantd/grantd/internal/node/nodetest"
+)
+
+var (
+	seedCount = flag.Uint64("seeds", 0, "how many random scripts a test plays; 0: its default")
+	firstSeed = flag.Uint64("first", quickSeeds+1, "the seed of the first random script")
+	nodeCount = flag.Int("nodes", 1, "the number of nodes in TestEveryWayIn, 1 or 3")
+)
+
+// quickSeeds are enough to reach each mode of the provider.
+const quickSeeds = 8
+
+// TestEveryWayIn plays random scripts of all that can bring, change or remove a grant.
+func TestEveryWayIn(t *testing.T) { judgeSeeds(t, 1, quickSeeds) }
+
+func TestEveryWayInWithMoreSeeds(t *testing.T) { judgeSeeds(t, *firstSeed, cmp.Or(*seedCount, 32)) }
+
+func judgeSeeds(t *testing.T, first, count uint64) {
+	nodetest.Long(t)
+	t.Parallel()
+	for seed := first; seed < first+count; seed++ {
+		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
+			t.Parallel()
+			checkAndShrink(t, scriptOf(seed), func(s script) string { return playInBubble(t, s, *nodeCount) })
+		})
+	}
+}
+
+func playInBubble(t *testing.T, s script, nodes int) (broken string) {
+	synctest.Test(t, func(t *testing.T) { broken = play(t, s, nodes) })
+	return broken
+}
+
+// play returns the first promise that grantd breaks, or "".
+func play(t *testing.T, s script, nodes int) (broken string) {
+	p := simulate(t, s, nodes)
+	var running sync.WaitGroup
+	for i, step := range s.steps {
+		if step.kind == "restart" {
+			running.Wait()
+		}
+		p.judge.begin(i)
+		running.Go(func() { p.do(i, step) })
+		if step.overlaps && i < len(s.steps)-1 {
+			time.Sleep(time.Second)
+			continue
+		}
+		running.Wait()
+		played := p.judge.steps
+		if broken = cmp.Or(p.judge.check(), p.checkOutcome(played)); broken != "" {
+			return broken + p.histories()
+		}
+	}
+	if s.steps[len(s.steps)-1].want != "" { // The script says how it ends.
+		return ""
+	}
+	if broken = p.judge.finish(); broken != "" {
+		broken += p.histories()
+	}
+	return broken
+}
+
+// histories returns the newest lines of each account's history.
+func (p *player) histories() (text string) {
+	for _, name := range accountNames {
+		h, _ := p.backend(0).History(p.t.Context(), name, "", 6)
+		for _, line := range slices.Backward(h.History) {
+			text += fmt.Sprintf("\n%s %s %s %s %s", name, line.At.Format(time.TimeOnly), line.What, line.Reason, line.Detail)
+		}
+	}
+	return text
+}
