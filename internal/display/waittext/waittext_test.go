@@ -29,9 +29,9 @@ func wantWords[T ~string](t *testing.T, table map[T]string, file, typ string) {
 }
 
 func TestEveryValueHasItsWords(t *testing.T) {
-	wantWords(t, causes, "../model/wait.go", "Cause")
-	wantWords(t, scopes, "../model/wait.go", "Scope")
-	wantWords(t, works, "../../wire/wait.go", "Work")
+	wantWords(t, causes, "../../model/wait.go", "Cause")
+	wantWords(t, scopes, "../../model/wait.go", "Scope")
+	wantWords(t, works, "../../../wire/wait.go", "Work")
 }
 
 func TestAWaitSaysWhatWhyAndUntilWhen(t *testing.T) {

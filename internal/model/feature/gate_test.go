@@ -145,7 +145,7 @@ func TestReleasedLevelsGetNoFurtherFeatures(t *testing.T) {
 // allFeatures returns the listed features, and those of all fields of the catalogue.
 func allFeatures(t *testing.T) []feature.Feature {
 	t.Helper()
-	schema, err := os.ReadFile("../../internal/catalog/provider.schema.json")
+	schema, err := os.ReadFile("../../catalog/provider.schema.json")
 	if err != nil {
 		t.Fatal(err)
 	}
