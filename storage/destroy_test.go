@@ -262,6 +262,7 @@ func TestCrashLeavesAllOfADestroyedGroupOrNothing(t *testing.T) {
 // A disk that hangs stops a raft group while its heartbeats go on. The process
 // must end, so that another replica can lead.
 func TestHangingDiskEndsTheProcessInTime(t *testing.T) {
+	t.Parallel()
 	cmd := child(t, "hanging", "1s")
 	var out, log bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &log

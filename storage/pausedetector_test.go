@@ -64,6 +64,7 @@ func TestOnlyADiskThatHungWhileTheProcessRanEndsIt(t *testing.T) {
 // The same with a real process that is stopped in the middle of a sync, by the
 // kernel's clocks and Pebble's own look at them.
 func TestProcessThatIsStoppedInTheMiddleOfASyncGoesOn(t *testing.T) {
+	t.Parallel()
 	// Pebble looks every two seconds, so the sync may hang for that long after the pause.
 	const limit, stopped = 3 * time.Second, 4 * time.Second
 	cmd := child(t, "stopped", limit.String())

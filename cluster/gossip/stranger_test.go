@@ -39,6 +39,7 @@ func startReal(t *testing.T, c Config) (*Gossip, string) {
 }
 
 func TestNodesOnARealNetwork(t *testing.T) {
+	t.Parallel()
 	for name, keyring := range map[string]func() ([][]byte, error){"plaintext": nil, "encrypted": keys(keyA)} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -170,6 +171,7 @@ func TestGarbageIsDroppedAndLogged(t *testing.T) {
 
 // TestUnauthenticatedConnectionsAreBounded: their number and their time are limited.
 func TestUnauthenticatedConnectionsAreBounded(t *testing.T) {
+	t.Parallel()
 	out := newLogbook()
 	c := real("n1")
 	c.Keyring, c.Logger = keys(keyA), out.logger()

@@ -148,6 +148,7 @@ func TestInvalidCertificatesAreRefused(t *testing.T) {
 
 // TestGarbageIsRefused sends bytes that are not TLS, or nothing.
 func TestGarbageIsRefused(t *testing.T) {
+	t.Parallel()
 	n, ca := loopback(t), authority(t)
 	n1 := n.start("n1", nodePEM(t, "n1", ca), impatient)
 	defer n1.stop(t)
@@ -240,6 +241,7 @@ func serveTLS(t *testing.T, id *Identity) string {
 
 // TestDialToASilentNodeEndsInTime dials a node that accepts the connection and sends nothing.
 func TestDialToASilentNodeEndsInTime(t *testing.T) {
+	t.Parallel()
 	n, ca := loopback(t), authority(t)
 	n1 := n.start("n1", nodePEM(t, "n1", ca), impatient)
 	defer n1.stop(t)
@@ -275,6 +277,7 @@ func nodeStream(t *testing.T, id *Identity, addr string, head ...byte) *tls.Conn
 // TestBrokenHeadersAreRefused sends headers that are cut short, have another version, or name
 // a group that is not open.
 func TestBrokenHeadersAreRefused(t *testing.T) {
+	t.Parallel()
 	n, ca := loopback(t), authority(t)
 	n1 := n.start("n1", nodePEM(t, "n1", ca), impatient)
 	defer n1.stop(t)
@@ -394,6 +397,7 @@ func TestOversizedMessageIsReadOnlyUpToTheLimit(t *testing.T) {
 }
 
 func TestSnapshotWhoseSenderStopsIsGivenUp(t *testing.T) {
+	t.Parallel()
 	n, ca := loopback(t), authority(t)
 	n1 := n.start("n1", nodePEM(t, "n1", ca), impatient)
 	defer n1.stop(t)

@@ -149,6 +149,7 @@ func TestTooManyConnectionsAreRefused(t *testing.T) {
 
 // TestSlowHandshakesReleaseTheirSlots: other connections wait for a slot, and get one.
 func TestSlowHandshakesReleaseTheirSlots(t *testing.T) {
+	t.Parallel()
 	n, ca := loopback(t), authority(t)
 	n1 := n.start("n1", nodePEM(t, "n1", ca), func(c *Config) { impatient(c); c.Limits.Handshakes = 2 })
 	defer n1.stop(t)

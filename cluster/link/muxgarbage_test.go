@@ -98,6 +98,7 @@ func TestBrokenMessageIsRefusedAndOthersAreNot(t *testing.T) {
 // TestBrokenFrameEndsItsConnectionOnly: the length that a frame claims takes no memory, and
 // the port does not wait for ever for the rest of a frame.
 func TestBrokenFrameEndsItsConnectionOnly(t *testing.T) {
+	t.Parallel()
 	n, ca := loopback(t), authority(t)
 	n1 := n.start("n1", nodePEM(t, "n1", ca), impatient)
 	defer n1.stop(t)
@@ -145,6 +146,7 @@ func TestNodeThatDoesNotReadIsDisconnected(t *testing.T) {
 // TestBrokenAnswerEndsItsCall sends several kinds of broken answers. An answer out of order
 // ends its pipeline.
 func TestBrokenAnswerEndsItsCall(t *testing.T) {
+	t.Parallel()
 	n, ca := loopback(t), authority(t)
 	n1 := n.start("n1", nodePEM(t, "n1", ca), impatient)
 	defer n1.stop(t)

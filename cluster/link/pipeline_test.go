@@ -74,6 +74,7 @@ func TestPipelineEndsWithTheFirstFailure(t *testing.T) {
 // This does the same with a whole raft. It leads, under load, until the other node knows a
 // newer term. Then it is shut down.
 func TestRaftStopsAfterItLostLeadershipUnderLoad(t *testing.T) {
+	t.Parallel()
 	n, ca := loopback(t), authority(t)
 	n1, n2 := n.start("n1", nodePEM(t, "n1", ca), nil), n.start("n2", nodePEM(t, "n2", ca), nil)
 	defer n1.stop(t)

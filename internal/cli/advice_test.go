@@ -112,6 +112,7 @@ func (w *adviceWorld) ask(surface string) string {
 }
 
 func TestAllSurfacesGiveOneAdvice(t *testing.T) {
+	t.Parallel()
 	const field, advice = `"incident":`, "no need to reconnect yet, but a customer may"
 	// A surface says waits if the account is in an incident, and otherwise if it is not.
 	surfaces := []struct{ name, waits, otherwise string }{

@@ -50,6 +50,7 @@ func TestApplyBringsNothingBackByAccident(t *testing.T) {
 }
 
 func TestTraceEndsWhatAnOldValueHasLeft(t *testing.T) {
+	t.Parallel()
 	p := newPipeline(t)
 	p.run("apply -f FILE", 0)
 	value := regexp.MustCompile(`gk_\S+`).FindString
@@ -83,6 +84,7 @@ func TestTraceEndsWhatAnOldValueHasLeft(t *testing.T) {
 }
 
 func TestCommandsSayWhatElseTheyEnd(t *testing.T) {
+	t.Parallel()
 	p := newPipeline(t)
 	p.run("apply -f FILE", 0)
 	worker := p.variables["WORKER"]

@@ -100,6 +100,7 @@ func (f fleet) interruptedAt(nth int32, args ...string) clitest.Result {
 // TestAnInterruptedRevocationGoesOn with its links, and leaves alone the customers who connected
 // again meanwhile. A command that has ended begins anew, but not by mistake.
 func TestAnInterruptedRevocationGoesOn(t *testing.T) {
+	t.Parallel()
 	const accounts, back = 40, 6
 	f := startFleet(t, accounts)
 	links := filepath.Join(t.TempDir(), "links.csv")
@@ -154,6 +155,7 @@ func TestAnInterruptedRevocationGoesOn(t *testing.T) {
 
 // TestAgainRevokesWhatWasConnectedSince an interruption.
 func TestAgainRevokesWhatWasConnectedSince(t *testing.T) {
+	t.Parallel()
 	f := startFleet(t, 3)
 	revoke := []string{"revoke", "--tenant", "fleet", "--yes", "--reconnect", filepath.Join(t.TempDir(), "links.csv")}
 	f.interruptedAt(1, revoke...)

@@ -72,6 +72,7 @@ func (w *refusedWorld) grantd(want int, says string, args ...string) {
 }
 
 func TestRetryCountsFirstAndReportsEachResult(t *testing.T) {
+	t.Parallel()
 	w := newRefusedWorld(t)
 	w.grantd(command.ExitUsage, "name one account", "retry")
 	w.grantd(command.ExitFailed, "integration cmr", "retry", "--integration", "cmr")

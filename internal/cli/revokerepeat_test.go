@@ -62,6 +62,7 @@ func (f fleet) asEarlierVersion() string {
 // TestRepeatedRevocationEndsNoNewGrant, whatever the other flags and the version of the node are.
 // No file tells the command of the first revocation.
 func TestRepeatedRevocationEndsNoNewGrant(t *testing.T) {
+	t.Parallel()
 	const back = 6
 	f := startFleet(t, back+2)
 	f.wantActive(0, command.ExitDone, "has begun", f.addr, "revoke", "--tenant", "fleet")
@@ -126,6 +127,7 @@ func TestRunningRevocationEndsNoNewGrant(t *testing.T) {
 
 // TestRepeatedDeletionSparesANewTenant of the same name.
 func TestRepeatedDeletionSparesANewTenant(t *testing.T) {
+	t.Parallel()
 	f := startFleet(t, 1)
 	f.wantActive(0, command.ExitDone, "", f.addr, "tenants", "delete", "fleet")
 	f.wantActive(0, command.ExitDone, "", f.addr, "tenants", "delete", "fleet")

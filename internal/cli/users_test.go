@@ -14,6 +14,7 @@ import (
 )
 
 func TestAccountIsEditedAndItsUserDeleted(t *testing.T) {
+	t.Parallel()
 	f := startFleet(t, 3)
 	want := func(code int, says, command string, more ...string) clitest.Result {
 		t.Helper()

@@ -58,6 +58,7 @@ const stillRequests = 32
 // A real process is stopped while the provider has its requests, and goes on
 // when their time is over and the answers lie in its sockets.
 func TestAnswersThatCameWhileTheProcessStoodStillAreRead(t *testing.T) {
+	t.Parallel()
 	const life = 3 * time.Second
 	var arrived atomic.Int32
 	all, answer := make(chan struct{}), make(chan struct{})

@@ -234,6 +234,7 @@ func TestBadResourceMetadataAreRefused(t *testing.T) {
 }
 
 func TestEndlessAndSlowResourceMetadataEnd(t *testing.T) {
+	t.Parallel()
 	s := newSite(t)
 	s.handle["GET /.well-known/oauth-protected-resource/mcp"] = func(w http.ResponseWriter, _ *http.Request) {
 		for {
