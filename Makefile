@@ -1,4 +1,4 @@
-# make test runs the tests that need Go alone, and make test-all runs everything; make help lists the rest.
+# make test runs the quick tests that need Go alone, and make test-all runs everything; make help lists the rest.
 
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
@@ -86,7 +86,7 @@ check-release: ## as root: install and use the files in dist; needs make deps an
 	RELEASE=$(CURDIR)/dist TEST_PROGRAMS=all $(GO) test -count 1 -timeout 30m -v ./tests/release
 
 .PHONY: test
-test: test-go ## run the tests that need Go alone; ONLY=TestName
+test: test-go ## run the quick tests that need Go alone; ONLY=TestName
 
 .PHONY: test-all
 test-all: deps ## install what is missing, and run all suites; test-rest leaves out those of make test
@@ -94,7 +94,7 @@ test-all: deps ## install what is missing, and run all suites; test-rest leaves 
 
 # scripts/suites/table.go has the suites.
 test-rest test-race test-system test-browser test-company test-clients test-conformance test-deploy test-upgrade: deps
-test-go test-packages test-simulations: servers
+test-go test-packages test-simulations test-long test-long-sim: servers
 test-%:
 	@$(GO) run ./scripts/suites -only '$(ONLY)' $*
 

@@ -1,10 +1,11 @@
 // Command suites runs grantd's test suites one after the other, and prints a summary. Run it
 // through make, which sets the flags of the build and installs programs.
 //
-// Its arguments are names of suites. "go" stands for the suites that need Go alone, and "rest" for
+// Its arguments are names of suites. "go" stands for the suites of make test, and "rest" for
 // the others. Without arguments, it lists the suites. With -only, it runs one test.
 //
-// table.go has the suites, plan.go finds their tests, and report.go reads the results.
+// table.go has the suites, and long.txt names the tests that take too long for make test.
+// plan.go finds the tests of each suite, and report.go reads the results.
 package main
 
 import (
@@ -39,11 +40,8 @@ func run(names []string, only string, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	tests, err := findTests(".")
+	tests, err := plan(".")
 	if err != nil {
-		return err
-	}
-	if err := assign(suites, tests); err != nil {
 		return err
 	}
 	if only != "" {
@@ -85,7 +83,7 @@ func narrow(all []*suite, tests []test) (some []*suite) {
 }
 
 func (s *suite) isCalled(name string) bool {
-	return name == s.name || name == "go" && s.goAlone || name == "rest" && !s.goAlone
+	return name == s.name || name == "go" && s.quick || name == "rest" && !s.quick
 }
 
 // run runs the suite once. Nothing is retried.
@@ -124,7 +122,7 @@ func (s *suite) goTest(tests []test, r *report) error {
 // environment returns the suite's variables. Package tests/support/process reads TEST_PROGRAMS.
 func (s *suite) environment() []string {
 	programs := "TEST_PROGRAMS=all"
-	if s.goAlone {
+	if s.quick {
 		programs = "TEST_PROGRAMS=none"
 	}
 	return append([]string{programs}, s.env...)

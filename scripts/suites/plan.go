@@ -16,6 +16,18 @@ type test struct {
 	suite        *suite
 }
 
+// plan returns the tests of the checkout in root, each with its suite.
+func plan(root string) ([]test, error) {
+	tests, err := findTests(root)
+	if err != nil {
+		return nil, err
+	}
+	if err := assign(suites, tests); err != nil {
+		return nil, err
+	}
+	return tests, moveLong(suites, tests, longTests)
+}
+
 var testFunction = regexp.MustCompile(`(?m)^func ((?:Test|Fuzz|Example)\w*)\(`)
 
 // findTests returns the tests of the module in root. It reads the sources, because go test -list
@@ -74,8 +86,11 @@ func assign(all []*suite, tests []test) error {
 			if !slices.ContainsFunc(tests, p.matches) {
 				return fmt.Errorf("%q in the suite %s matches no test; correct scripts/suites/table.go", p, s.name)
 			}
+			if s.repeats != nil || s.longOf != "" {
+				continue // It gets its tests from other suites.
+			}
 			for i, t := range tests {
-				if s.repeats == nil && p.matches(t) && (t.suite == nil || p.precision() > best[i]) {
+				if p.matches(t) && (t.suite == nil || p.precision() > best[i]) {
 					tests[i].suite, best[i] = s, p.precision()
 				}
 			}
@@ -87,7 +102,7 @@ func assign(all []*suite, tests []test) error {
 // selection returns the arguments with which go test runs the suite's tests. The packages are in
 // the order of the patterns.
 func (s *suite) selection(tests []test) ([]string, error) {
-	var packages, skipped []string
+	var packages, names, skipped []string
 	own := make(map[test]bool)
 	for _, p := range s.tests {
 		for _, t := range tests {
@@ -100,7 +115,9 @@ func (s *suite) selection(tests []test) ([]string, error) {
 		}
 	}
 	for _, t := range tests {
-		if !own[t] && slices.Contains(packages, "./"+t.folder) {
+		if own[t] {
+			names = append(names, t.name)
+		} else if slices.Contains(packages, "./"+t.folder) {
 			skipped = append(skipped, t.name)
 		}
 	}
@@ -111,6 +128,9 @@ func (s *suite) selection(tests []test) ([]string, error) {
 	}
 	if len(skipped) == 0 {
 		return packages, nil
+	}
+	if len(names) < len(skipped) { // The system limits the length of an argument.
+		return append([]string{"-run=^(" + strings.Join(names, "|") + ")$"}, packages...), nil
 	}
 	return append([]string{"-skip=^(" + strings.Join(skipped, "|") + ")$"}, packages...), nil
 }

@@ -8,10 +8,7 @@ import (
 )
 
 func TestEveryTestOfTheCheckoutHasASuite(t *testing.T) {
-	tests, err := findTests("../..")
-	if err == nil {
-		err = assign(suites, tests)
-	}
+	tests, err := plan("../..")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -69,7 +66,7 @@ func TestSummaryNamesEachKindOfFailure(t *testing.T) {
 		}
 	}
 	tests, _ := findTests(".")
-	all, lint := &suite{name: "all", goAlone: true, tests: []pattern{"..."}, flags: []string{"-short"}}, &suite{name: "lint", command: "go nonsense"}
+	all, lint := &suite{name: "all", quick: true, tests: []pattern{"..."}, flags: []string{"-short"}}, &suite{name: "lint", command: "go nonsense"}
 	if err := assign([]*suite{all}, tests); err != nil {
 		t.Fatal(err)
 	}

@@ -3,11 +3,13 @@ package main
 // suite is a group of tests that one go test runs, or a command.
 type suite struct {
 	name, about string
-	// goAlone is set for the suites of make test.
-	goAlone bool
+	// quick is set for the suites of make test.
+	quick bool
 	// tests selects the suite's tests. If several suites select a test, the most precise pattern gets it.
 	// Slow packages come first, so that nothing is waited for at the end.
 	tests []pattern
+	// longOf names the suite from which this one takes the tests in long.txt.
+	longOf string
 	// repeats names the suites whose tests this one runs again with other flags. It has no tests of its own then.
 	repeats    []string
 	env, flags []string
@@ -15,8 +17,8 @@ type suite struct {
 }
 
 var (
-	// Collecting garbage less often saves a fifth of the time. Suites that start grantd keep the default,
-	// because that process would inherit the setting.
+	// Collecting garbage less often saves a fifth of the time. A process of grantd inherits the setting,
+	// so the suites that mainly test such processes keep the default.
 	lessGarbageCollection = []string{"GOGC=400"}
 	// Goroutines in virtual time mostly wake each other, which costs a third more across processors.
 	// And the race detector of Go 1.26 can crash when two processors fire timers of one bubble.
@@ -28,16 +30,20 @@ var (
 // suites run one after the other, so that no simulation takes the processors from a test in real time.
 var suites = []*suite{
 	{
-		name: "packages", about: "the tests beside the code", goAlone: true,
-		env: lessGarbageCollection, flags: []string{"-p=3", "-parallel=4"},
+		name: "packages", about: "the tests beside the code; the real program with released data, kills and the README", quick: true,
+		env: lessGarbageCollection, flags: []string{"-p=4", "-parallel=4"},
 		tests: []pattern{
+			// The tests of the real program mostly wait, and the other packages are linked meanwhile.
+			"tests/released:Test*ReleasedData*", "tests/released:TestReleasedInterfaceIsStillThere", "tests/released:TestWhatTheNewestReleaseLacksIsGated",
+			"tests/kill:TestAFewKillsAtEachStep", "tests/kill:TestSearchFindsEverySecretWhereverItStands",
+			"tests/manual:TestEveryCommandInTheREADMEWorks", "tests/products",
 			// These tests of internal/node run in real time.
 			"internal/node:TestNodesOnRealSockets", "internal/node:TestAnOldAdminKeyFileBringsNoOldKeyBack",
 			"tests/quirks", "storage", "internal/cli", "internal/catalog", "...",
 		},
 	},
 	{
-		name: "simulations", about: "nodes and clusters in virtual time, with fixed seeds", goAlone: true,
+		name: "simulations", about: "nodes and clusters in virtual time, with fixed seeds", quick: true,
 		env: lessGarbageCollection, flags: oneProcessor,
 		tests: []pattern{
 			"tests/sim", "tests/behaviour", "internal/node", "actors", "internal/connect/exchange", "cluster/consensus", "cluster/placement",
@@ -45,17 +51,18 @@ var suites = []*suite{
 		},
 	},
 	{
-		name: "smoke", about: "the real program: the README, kills, three nodes, released data, recorded products", goAlone: true,
-		flags: []string{"-p=3", "-parallel=4"},
-		tests: []pattern{
-			"tests/kill:TestKilledNodeKeepsItsPromises", "tests/kill:TestSearchFindsEverySecretWhereverItStands",
-			"tests/released:Test*ReleasedData*", "tests/released:TestReleasedInterfaceIsStillThere", "tests/released:TestWhatTheNewestReleaseLacksIsGated",
-			"tests/cluster:TestNoRequestFailsWhenNodesAreStopped", "tests/manual:TestEveryCommandInTheREADMEWorks", "tests/products",
-		},
+		name: "long", about: "the long tests in real time, such as each provider's ways to authenticate", longOf: "packages",
+		env: lessGarbageCollection, flags: []string{"-p=3", "-parallel=4"},
+		tests: []pattern{"tests/quirks", "storage", "internal/node", "..."},
+	},
+	{
+		name: "long-sim", about: "the long simulations, such as random faults and bad days", longOf: "simulations",
+		env: lessGarbageCollection, flags: oneProcessor,
+		tests: []pattern{"tests/sim", "..."},
 	},
 	{name: "lint", about: "gofmt, golangci-lint, actionlint and go mod tidy", command: "make --no-print-directory format golangci workflows tidy-check"},
 	{
-		name: "race", about: "the short tests of concurrent code, with the race detector", repeats: []string{"packages", "simulations"},
+		name: "race", about: "the short tests of concurrent code, with the race detector", repeats: []string{"packages", "simulations", "long", "long-sim"},
 		// The race detector needs cgo, and by default makes each process sleep for a second at its end.
 		env:   append([]string{"CGO_ENABLED=1", "GORACE=atexit_sleep_ms=0"}, lessGarbageCollection...),
 		flags: append([]string{"-race", "-short"}, oneProcessor...),

@@ -26,12 +26,18 @@ const (
 	settleTimeout = time.Minute
 )
 
-func TestKilledNodeKeepsItsPromises(t *testing.T) {
+func TestKilledNodeKeepsItsPromises(t *testing.T) { runTrial(t, killsOf(t)) }
+
+// TestAFewKillsAtEachStep is the sample of TestKilledNodeKeepsItsPromises that make test runs.
+func TestAFewKillsAtEachStep(t *testing.T) { runTrial(t, 3) }
+
+// runTrial kills a node killsEach times for each cause, and checks I1 to I6.
+func runTrial(t *testing.T, killsEach int) {
 	if testing.Short() {
-		t.Skip("a node is killed a hundred times and more")
+		t.Skip("a node is killed dozens of times")
 	}
 	seed := process.Seed(t, "KILL_SEED")
-	tr := &trial{t: t, killsEach: killsOf(t), rng: rand.New(rand.NewPCG(seed, 0)), provider: newProvider(t, seed, accessTTL), node: newNode(t)}
+	tr := &trial{t: t, killsEach: killsEach, rng: rand.New(rand.NewPCG(seed, 0)), provider: newProvider(t, seed, accessTTL), node: newNode(t)}
 	tr.setUp()
 	for _, why := range schedule(tr.rng, tr.killsEach) {
 		if tr.dieOf(why); t.Failed() {

@@ -43,6 +43,19 @@ func TestEveryWay(t *testing.T) {
 	providers.Wait()
 }
 
+// TestWaysOfOneProvider is the sample of TestEveryWay that make test runs. It also reads all other files.
+func TestWaysOfOneProvider(t *testing.T) {
+	_, broken := loadWays(t)
+	for id, err := range broken {
+		t.Errorf("%s: %v", id, err)
+	}
+	file, err := ways.Load(waysFolder + "/shopify.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	playFile(t, newLabs(t, 2), file)
+}
+
 func playFile(t *testing.T, labs *labs, file *ways.File) {
 	var rows sync.WaitGroup
 	for _, way := range file.Ways {

@@ -24,6 +24,23 @@ import (
 // A day's subtest is named TROUBLE/SEED.
 // With GRANTS=5000, each day has that many accounts, and with NODES=3 that many nodes.
 func TestBadDays(t *testing.T) {
+	runBadDays(t, func(dayTrouble) bool { return true })
+}
+
+// TestCommonBadDays is the sample of TestBadDays with which make test checks I11.
+func TestCommonBadDays(t *testing.T) {
+	if os.Getenv("SEEDS") != "" {
+		t.Skip("TestBadDays runs these seeds")
+	}
+	common := []string{"revoked-in-order", "tenant-503", "wrong-client", "stale-copy", "short-invalid_grant", "short-503", "keys-401"}
+	days := runBadDays(t, func(trouble dayTrouble) bool { return slices.Contains(common, trouble.name) })
+	if days != len(common) {
+		t.Errorf("only %d of the troubles %q exist", days, common)
+	}
+}
+
+// runBadDays starts a subtest for each seed whose trouble is selected, and returns their number.
+func runBadDays(t *testing.T, selected func(dayTrouble) bool) (days int) {
 	skipWithRace(t)
 	kinds := uint64(len(dayTroubles))
 	from, to := seeds(t)
@@ -35,6 +52,10 @@ func TestBadDays(t *testing.T) {
 	t.Cleanup(func() { t.Log("\n" + table.String()) })
 	for seed := from; seed <= to; seed++ {
 		trouble := dayTroubles[(seed-1)%kinds]
+		if !selected(trouble) {
+			continue
+		}
+		days++
 		t.Run(fmt.Sprintf("%s/%d", trouble.name, seed), func(t *testing.T) {
 			if trouble.costly && os.Getenv("SEEDS") == "" {
 				t.Skip("only with SEEDS")
@@ -59,6 +80,7 @@ func TestBadDays(t *testing.T) {
 			})
 		})
 	}
+	return days
 }
 
 // drawCrowd draws the crowd of a day. Clusters are rarer than single nodes and have shorter tokens, because
