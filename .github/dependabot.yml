@@ -21,7 +21,7 @@ updates:
       - /client/typescript
       - /client/examples/recipes
       - /client/examples/typescript
-      - /tests/support/browser
+      - /tests/support/chromium
       - /tests/conformance
       - /tests/mcp
       - /tests/sdk/typescript

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
-	"net/http/cookiejar"
 	"net/http/httptest"
 	"net/url"
 	"strings"
@@ -17,6 +16,7 @@ import (
 	"github.com/grantd/grantd/internal/cli/clitest"
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/envvar"
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -24,7 +24,7 @@ import (
 type adviceWorld struct {
 	refusedWorld
 	api      *client.Client
-	browser  *http.Client // is signed in to the dashboard
+	browser  *httpbrowser.Browser // is signed in to the dashboard
 	url, key string
 }
 
@@ -44,10 +44,9 @@ func newAdviceWorld(t *testing.T, workedBefore bool, accounts []string) *adviceW
 	addr, _ := d.addresses()
 	w := &adviceWorld{url: "http://" + addr, key: d.key}
 	w.t, w.environ = t, []string{envvar.Key + "=" + d.key, envvar.Addr + "=" + addr}
-	jar, err := cookiejar.New(nil)
+	w.browser = httpbrowser.New(nil)
+	_, err := w.browser.Post(t.Context(), w.url+"/ui/signin", url.Values{"key": {d.key}})
 	w.must(err)
-	w.browser = &http.Client{Jar: jar}
-	w.read(w.browser.PostForm(w.url+"/ui/signin", url.Values{"key": {d.key}}))
 	w.api, err = client.New(w.url, wire.Secret(d.key), client.Options{})
 	w.must(err)
 	at := wire.AppendString(nil, provider.URL)
@@ -81,14 +80,6 @@ func (w *adviceWorld) await(done func() bool) {
 	w.must(command.Follow(ctx, 100*time.Millisecond, time.Second, func() (bool, error) { return done(), nil }))
 }
 
-func (w *adviceWorld) read(answer *http.Response, err error) string {
-	w.must(err)
-	defer func() { _ = answer.Body.Close() }()
-	body, err := io.ReadAll(answer.Body)
-	w.must(err)
-	return string(body)
-}
-
 // ask returns what a command prints, or the body of the answer to "METHOD PATH".
 func (w *adviceWorld) ask(surface string) string {
 	method, path, _ := strings.Cut(surface, " ")
@@ -108,7 +99,9 @@ func (w *adviceWorld) ask(surface string) string {
 	req, err := http.NewRequestWithContext(w.t.Context(), method, w.url+path, strings.NewReader(body))
 	w.must(err)
 	req.Header = http.Header{"Authorization": {"Bearer " + key}, "Accept": {accept}, "Content-Type": {"application/json"}}
-	return w.read(w.browser.Do(req))
+	page, err := w.browser.Do(req)
+	w.must(err)
+	return page.Body
 }
 
 func TestAllSurfacesGiveOneAdvice(t *testing.T) {

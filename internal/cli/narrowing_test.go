@@ -2,25 +2,21 @@ package cli
 
 import (
 	"net/http"
-	"net/http/cookiejar"
 	"strings"
 	"testing"
 
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/envvar"
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 )
 
 // consent connects demo/bob with all scopes of the demo integration.
 func (p *pipeline) consent() {
 	_, link, _ := strings.Cut(p.run("link --tenant demo --integration demo --account bob", command.ExitDone), "http://")
-	jar, _ := cookiejar.New(nil)
-	browser := &http.Client{Jar: jar}
-	defer browser.CloseIdleConnections()
-	res, err := browser.Get("http://" + strings.Fields(link)[0])
-	if err != nil {
+	defer http.DefaultClient.CloseIdleConnections()
+	if _, err := httpbrowser.New(nil).Open(p.t.Context(), "http://"+strings.Fields(link)[0]); err != nil {
 		p.t.Fatal(err)
 	}
-	res.Body.Close()
 }
 
 func TestCommandsForNarrowTokens(t *testing.T) {

@@ -2,15 +2,12 @@ package cluster
 
 import (
 	"fmt"
-	"io"
-	"net/http"
-	"net/http/cookiejar"
 	"net/url"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -22,31 +19,14 @@ func (c *cluster) checkSession(account string) {
 	made, err := c.nodes[0].api().CreateKey(c.t.Context(), wire.NewKey{Tenant: tenant, Permissions: []string{wire.PermAccountsRead}})
 	must(c.t, err)
 	c.secrets = append(c.secrets, made.Secret.Reveal())
-	browser := &http.Client{Transport: c.http.Transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
-	signIn := func() []*http.Cookie {
-		res, err := browser.PostForm("http://"+c.nodes[0].http()+"/ui/signin", url.Values{"key": {made.Secret.Reveal()}})
+	sees := func(n *node, browser *httpbrowser.Browser) bool {
+		page, err := browser.Open(c.t.Context(), "http://"+n.http()+"/ui/accounts")
 		must(c.t, err)
-		defer res.Body.Close()
-		return res.Cookies()
+		return strings.Contains(page.Body, account)
 	}
-	visit := func(n *node, cookies []*http.Cookie, method, path string) string {
-		req, err := http.NewRequestWithContext(c.t.Context(), method, "http://"+n.http()+path, nil)
-		must(c.t, err)
-		for _, cookie := range cookies {
-			req.AddCookie(cookie)
-		}
-		res, err := browser.Do(req)
-		must(c.t, err)
-		defer res.Body.Close()
-		page, err := io.ReadAll(res.Body)
-		must(c.t, err)
-		return string(page)
-	}
-	sees := func(n *node, cookies []*http.Cookie) bool {
-		return strings.Contains(visit(n, cookies, http.MethodGet, "/ui/accounts"), account)
-	}
-	signedIn, signedOut := signIn(), signIn()
-	visit(c.nodes[len(c.nodes)-1], signedOut, http.MethodPost, "/ui/signout")
+	signedIn, signedOut := c.signIn(made.Secret), c.signIn(made.Secret)
+	_, err = signedOut.Post(c.t.Context(), "http://"+c.nodes[len(c.nodes)-1].http()+"/ui/signout", nil)
+	must(c.t, err)
 	for _, n := range c.nodes {
 		if sees(n, signedOut) {
 			c.t.Errorf("%s accepts a session that was signed out", n.name)
@@ -66,32 +46,42 @@ func (c *cluster) checkSession(account string) {
 	}
 }
 
+// signIn signs in at the first node. The browser sends that cookie to all nodes, even after it has signed out.
+func (c *cluster) signIn(key wire.Secret) *httpbrowser.Browser {
+	c.t.Helper()
+	browser := httpbrowser.New(c.http.Transport)
+	browser.Jar, browser.StopAt = nil, httpbrowser.AnyRedirect
+	page, err := browser.Post(c.t.Context(), "http://"+c.nodes[0].http()+"/ui/signin", url.Values{"key": {key.Reveal()}})
+	must(c.t, err)
+	for _, cookie := range page.Cookies() {
+		browser.Header.Add("Cookie", cookie.Name+"="+cookie.Value)
+	}
+	browser.StopAt = nil
+	return browser
+}
+
 // checkFormActsOnce sends one form to all nodes at once, as a load balancer that repeats requests may do.
 func (c *cluster) checkFormActsOnce() {
 	c.t.Helper()
 	admin, err := c.nodes[0].api().CreateKey(c.t.Context(), wire.NewKey{Tenant: "forms", Permissions: []string{wire.PermAdmin}})
 	must(c.t, err)
-	jar, err := cookiejar.New(nil)
+	browser := c.signIn(admin.Secret)
+	page, err := browser.Open(c.t.Context(), "http://"+c.nodes[0].http()+"/ui/keys/new")
 	must(c.t, err)
-	post := func(n *node, path string, form url.Values) string {
-		res, err := (&http.Client{Transport: c.http.Transport, Jar: jar}).PostForm("http://"+n.http()+path, form)
-		if err != nil {
-			return err.Error()
-		}
-		defer res.Body.Close()
-		page, _ := io.ReadAll(res.Body)
-		return string(page)
-	}
-	page := post(c.nodes[0], "/ui/signin", url.Values{"key": {admin.Secret.Reveal()}, "next": {"/ui/keys/new"}})
-	form := url.Values{"tenant": {"forms"}, "permission": {wire.PermAccountsRead}}
-	for _, field := range regexp.MustCompile(`type="hidden" name="(\w+)" value="(\w+)"`).FindAllStringSubmatch(page, -1) {
-		form.Set(field[1], field[2])
-	}
+	form, _ := page.Form("permission")
+	values := form.Hidden()
+	values.Set("tenant", "forms")
+	values.Set("permission", wire.PermAccountsRead)
 	pages := make([]string, len(c.nodes))
 	var sent sync.WaitGroup
 	for i, n := range c.nodes {
-		jar.SetCookies(&url.URL{Scheme: "http", Host: n.http()}, jar.Cookies(&url.URL{Scheme: "http", Host: c.nodes[0].http()}))
-		sent.Go(func() { pages[i] = post(n, "/ui/keys", form) })
+		sent.Go(func() {
+			page, err := browser.Post(c.t.Context(), "http://"+n.http()+"/ui/keys", values)
+			if err != nil {
+				c.t.Error(err)
+			}
+			pages[i] = page.Body
+		})
 	}
 	sent.Wait()
 	acted := slices.DeleteFunc(pages, func(page string) bool { return strings.Contains(page, "sent before") })

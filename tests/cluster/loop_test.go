@@ -22,7 +22,7 @@ import (
 	"github.com/grantd/grantd/cluster/ring"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/tests/support/authserver"
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
 	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/wire"
 )
@@ -35,8 +35,8 @@ import (
 // its old id, and the job that waited continues.
 func TestDeadGrantIsToldMendedInABrowserAndTheJobGoesOn(t *testing.T) {
 	t.Parallel()
-	must(t, process.DependsOn("../support/browser"))
-	chromium := browser.Find(t)
+	must(t, process.DependsOn("../support/chromium"))
+	browser := chromium.Find(t)
 	c := newCluster(t)
 	nodes := c.add("n1", "n2", "n3")
 	balancer := httptest.NewTLSServer(c.balance(nodes))
@@ -98,7 +98,7 @@ func TestDeadGrantIsToldMendedInABrowserAndTheJobGoesOn(t *testing.T) {
 	link, err := api.CreateLink(t.Context(), wire.NewLink{Tenant: "acme", Account: "crm", Integration: integration})
 	must(t, err)
 	var page struct{ Text string }
-	chromium.Run(t, "authorize.mjs", map[string]string{"executable": chromium.Executable, "link": link.URL.Reveal(), "login": "user-1"}, &page)
+	browser.Run(t, "authorize.mjs", map[string]string{"executable": browser.Executable, "link": link.URL.Reveal(), "login": "user-1"}, &page)
 	if !strings.Contains(page.Text, "is connected") {
 		t.Errorf("the person was told: %s", page.Text)
 	}

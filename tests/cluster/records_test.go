@@ -12,6 +12,7 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/model/feature"
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -269,16 +270,12 @@ func (w write) linkOf(user string) (reader, error) {
 	}
 	address, err := url.Parse(made.URL.Reveal())
 	return func(n *node) error {
-		browser := *n.c.http
-		browser.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
-		res, err := browser.Get("http://" + n.http() + address.Path)
-		if err != nil {
-			return err
+		browser := httpbrowser.New(n.c.http.Transport)
+		browser.StopAt = httpbrowser.AnyRedirect
+		page, err := browser.Open(n.c.t.Context(), "http://"+n.http()+address.Path)
+		if page.Status >= http.StatusBadRequest {
+			return fmt.Errorf("its page has status %d", page.Status)
 		}
-		defer res.Body.Close()
-		if res.StatusCode >= http.StatusBadRequest {
-			return fmt.Errorf("its page has status %d", res.StatusCode)
-		}
-		return nil
+		return err
 	}, err
 }

@@ -9,7 +9,7 @@ import (
 
 	"github.com/grantd/grantd/tests/support/authserver"
 	"github.com/grantd/grantd/tests/support/balancer"
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
 	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
@@ -62,9 +62,9 @@ func (c *company) connectInABrowser(t *testing.T) {
 		session, err = c.api.CreateSession(t.Context(), wire.NewSession{Tenant: "acme"})
 		return err
 	}))
-	chromium := browser.Find(t)
+	browser := chromium.Find(t)
 	var problems []string
-	chromium.Run(t, "company.mjs", map[string]string{"executable": chromium.Executable, "url": publicURL, "session": session.Key.Reveal()}, &problems)
+	browser.Run(t, "company.mjs", map[string]string{"executable": browser.Executable, "url": publicURL, "session": session.Key.Reveal()}, &problems)
 	for _, problem := range problems {
 		t.Error(problem)
 	}

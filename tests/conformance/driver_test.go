@@ -1,17 +1,18 @@
 package conformance
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
-	"net/http/cookiejar"
 	"net/http/httputil"
 	"net/url"
 	"strings"
 	"sync"
 
 	"github.com/grantd/grantd/internal/web/duplex"
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 )
 
 // scenario plays the operator, the person and the agent who make the node use one server of the suite.
@@ -105,19 +106,16 @@ func (s *scenario) consent(scopes []string) error {
 	if err := s.call("POST", "/v1/links", fields{"tenant": "acme", "account": s.id, "integration": s.id, "scopes": scopes}, &link); err != nil {
 		return err
 	}
-	jar, _ := cookiejar.New(nil)
-	browser := &http.Client{Jar: jar, Transport: s.HTTP.Transport, CheckRedirect: func(r *http.Request, _ []*http.Request) error {
-		if host := r.URL.Hostname(); host != "localhost" && host != "127.0.0.1" {
-			return fmt.Errorf("the browser is sent to %s", host)
-		}
-		return nil
-	}}
-	res, err := browser.PostForm(link.URL, nil)
-	if err != nil {
+	browser := httpbrowser.New(s.HTTP.Transport)
+	browser.StopAt = func(_, to *url.URL) bool { return to.Hostname() != "localhost" && to.Hostname() != "127.0.0.1" }
+	page, err := browser.Post(context.Background(), link.URL, nil)
+	switch {
+	case err != nil:
 		return err
-	}
-	if res.Body.Close(); res.StatusCode != http.StatusOK {
-		return fmt.Errorf("the consent ends with %s", res.Status)
+	case page.Redirect != nil:
+		return fmt.Errorf("the browser is sent to %s", page.Redirect.Hostname())
+	case page.Status != http.StatusOK:
+		return fmt.Errorf("the consent ends with %d %s", page.Status, http.StatusText(page.Status))
 	}
 	return nil
 }

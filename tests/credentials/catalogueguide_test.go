@@ -8,7 +8,6 @@ import (
 	"encoding/pem"
 	"io"
 	"net/http"
-	"net/http/cookiejar"
 	"net/http/httptest"
 	"net/url"
 	"os"
@@ -17,8 +16,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/tests/support/rig"
 )
 
@@ -128,9 +127,8 @@ func TestEntriesOfTheCatalogueGuideConnect(t *testing.T) {
 	work := t.TempDir()
 	rig.MustDo(t, os.WriteFile(filepath.Join(work, "example-app.pem"), pem.EncodeToMemory(&pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)}), 0o600))
 	node := rig.StartGrantd(t, "GRANTD_CATALOG_DIR="+folder)
-	jar, err := cookiejar.New(nil)
-	rig.MustDo(t, err)
-	browser := &http.Client{Jar: jar, Timeout: time.Minute, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	browser := httpbrowser.New(nil)
+	browser.StopAt = httpbrowser.AnyRedirect
 
 	for id, example := range examples {
 		shell := exec.CommandContext(t.Context(), "bash", "-euo", "pipefail", "-c", commands[id])

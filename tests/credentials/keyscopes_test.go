@@ -8,8 +8,8 @@ import (
 	"net/url"
 	"strings"
 	"testing"
-	"time"
 
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
@@ -18,7 +18,7 @@ import (
 func entering(t *testing.T, handler http.HandlerFunc) *customer {
 	api := httptest.NewServer(handler)
 	t.Cleanup(api.Close)
-	return &customer{Node: rig.StartGrantd(t), at: api.URL, browser: &http.Client{Timeout: time.Minute}}
+	return &customer{Node: rig.StartGrantd(t), at: api.URL, browser: cookieless()}
 }
 
 // integrateAs makes an integration that has the name of its provider. settings are JSON, in which API
@@ -87,7 +87,7 @@ func TestAKeyOfAnotherCompanyTakesOverNoAccount(t *testing.T) {
 		company, _, _ := strings.Cut(r.Header.Get("X-Api-Token"), "-")
 		_, _ = fmt.Fprintf(w, `{"data":{"company_id":%s}}`, company)
 	})
-	c.browser.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	c.browser.StopAt = httpbrowser.AnyRedirect
 	const id, verification = "pipedrive-key", `"facts_request": {"url": "API/me", "fields": {"company_id": "data.company_id"}}`
 	enter := func(key string, in wire.NewLink) (string, *url.URL) {
 		var l wire.Link

@@ -52,7 +52,7 @@ func startProducts(t *testing.T, server http.Handler) *products {
 		}
 	}
 	node := rig.StartGrantd(t, "GRANTD_CATALOG_DIR="+entries, "SSL_CERT_FILE="+authority, "GRANTD_LOG_LEVEL=debug")
-	return &products{&customer{Node: node, at: front.URL, browser: &http.Client{Timeout: time.Minute}}, front.Listener.Addr().String()}
+	return &products{&customer{Node: node, at: front.URL, browser: cookieless()}, front.Listener.Addr().String()}
 }
 
 // enter sends the form of a new link for the account acme/id, whose integration has the same id. The page

@@ -12,7 +12,6 @@ import (
 	"io"
 	"maps"
 	"net/http"
-	"net/http/cookiejar"
 	"net/http/httptest"
 	"net/url"
 	"os"
@@ -25,6 +24,7 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/time/retry"
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
@@ -102,7 +102,7 @@ type customer struct {
 	*rig.Node
 	provider *everyWay
 	at       string // the provider's address
-	browser  *http.Client
+	browser  *httpbrowser.Browser
 }
 
 func (c *customer) integrate() {
@@ -149,20 +149,22 @@ func (c *customer) integrate() {
 	}
 }
 
+// cookieless returns a browser that keeps no cookies, because the form for a key must work without them.
+func cookieless() *httpbrowser.Browser {
+	browser := httpbrowser.New(nil)
+	browser.Jar = nil
+	return browser
+}
+
 // visit returns a page, and the address to which it redirects. It posts the form, if there is one.
 func (c *customer) visit(address string, form url.Values) (page string, next *url.URL) {
 	c.T.Helper()
-	res, err := c.browser.Get(address)
+	shown, err := c.browser.Open(c.T.Context(), address)
 	if form != nil && err == nil {
-		_ = res.Body.Close()
-		res, err = c.browser.PostForm(address, form)
+		shown, err = c.browser.Post(c.T.Context(), address, form)
 	}
 	rig.MustDo(c.T, err)
-	defer res.Body.Close()
-	body, err := io.ReadAll(res.Body)
-	rig.MustDo(c.T, err)
-	next, _ = res.Location()
-	return string(body), next
+	return shown.Body, shown.Redirect
 }
 
 // link returns the path of a new link.
@@ -249,9 +251,8 @@ func TestEachWayLivesAsAnAccount(t *testing.T) {
 	p := &everyWay{issued: map[string]int{}, ended: map[string]bool{}, revoked: map[string]bool{}}
 	server := httptest.NewServer(p)
 	t.Cleanup(server.Close)
-	jar, err := cookiejar.New(nil)
-	rig.MustDo(t, err)
-	c := &customer{rig.StartGrantd(t, "AWS_PROFILE=own", "AWS_ACCESS_KEY_ID=own"), p, server.URL, &http.Client{Jar: jar, Timeout: time.Minute, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}}
+	c := &customer{rig.StartGrantd(t, "AWS_PROFILE=own", "AWS_ACCESS_KEY_ID=own"), p, server.URL, httpbrowser.New(nil)}
+	c.browser.StopAt = httpbrowser.AnyRedirect
 	c.integrate()
 	links := map[string]string{}
 	for _, way := range ways {

@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
 	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
@@ -147,10 +147,10 @@ func (w *agentWorld) openAgent(t *testing.T, agent *agentProcess, key string) (l
 }
 
 func (w *agentWorld) consentInABrowser(t *testing.T, agent *agentProcess) {
-	chromium, user := browser.Find(t), w.newUser()
+	browser, user := chromium.Find(t), w.newUser()
 	link := w.openAgent(t, agent, w.mint(t, w.backend, user))
 	var page string
-	chromium.Run(t, "confirm.mjs", map[string]string{"executable": chromium.Executable, "app": w.app.URL, "user": user, "link": link}, &page)
+	browser.Run(t, "confirm.mjs", map[string]string{"executable": browser.Executable, "app": w.app.URL, "user": user, "link": link}, &page)
 	if page != "confirmed: true" {
 		t.Errorf("the application shows %q", page)
 	}

@@ -17,6 +17,7 @@ import (
 	oidc "github.com/coreos/go-oidc/v3/oidc"
 
 	"github.com/grantd/grantd/tests/support/authserver"
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
@@ -91,26 +92,25 @@ func (w *mcpWorld) connect(account string) {
 	if !ok {
 		w.T.Fatal("the link is not below the public URL")
 	}
-	if answer, page := w.browse(path, "text/html", nil); answer.StatusCode != http.StatusOK || !strings.Contains(page, "your 127.0.0.1 account") || !strings.Contains(page, "Acme Assistant") {
-		w.T.Errorf("the person is shown %d %s", answer.StatusCode, page)
+	if page := w.browse(path, "text/html", nil); page.Status != http.StatusOK || !strings.Contains(page.Body, "your 127.0.0.1 account") || !strings.Contains(page.Body, "Acme Assistant") {
+		w.T.Errorf("the person is shown %d %s", page.Status, page.Body)
 	}
-	answer, _ := w.browse(path, "", nil)
-	to, err := url.Parse(answer.Header.Get("Location"))
-	if err != nil || answer.StatusCode != http.StatusSeeOther {
-		w.T.Fatalf("the link was answered %d", answer.StatusCode)
+	answer := w.browse(path, "", nil)
+	if answer.Status != http.StatusSeeOther {
+		w.T.Fatalf("the link was answered %d", answer.Status)
 	}
-	back, err := w.as.Consent(w.T.Context(), to.String(), w.public+"/oauth/callback/files")
+	back, err := w.as.Consent(w.T.Context(), answer.Redirect.String(), w.public+"/oauth/callback/files")
 	if err != nil {
 		w.T.Fatal(err)
 	}
-	if answer, page := w.browse("/oauth/callback/files?"+back.RawQuery, "", answer.Cookies()); answer.StatusCode != http.StatusOK || !strings.Contains(page, "is connected") {
-		w.T.Fatalf("the callback was answered %d: %s; the server said %s", answer.StatusCode, page, back.Query().Get("error"))
+	if page := w.browse("/oauth/callback/files?"+back.RawQuery, "", answer.Cookies()); page.Status != http.StatusOK || !strings.Contains(page.Body, "is connected") {
+		w.T.Fatalf("the callback was answered %d: %s; the server said %s", page.Status, page.Body, back.Query().Get("error"))
 	}
 }
 
 // browse requests a page from the node and does not follow redirects. accept is the Accept
 // header of a browser. If it is empty, the request is like that of a script.
-func (w *mcpWorld) browse(path, accept string, cookies []*http.Cookie) (*http.Response, string) {
+func (w *mcpWorld) browse(path, accept string, cookies []*http.Cookie) httpbrowser.Page {
 	w.T.Helper()
 	req, err := http.NewRequestWithContext(w.T.Context(), http.MethodGet, w.URL+path, nil)
 	if err != nil {
@@ -122,16 +122,11 @@ func (w *mcpWorld) browse(path, accept string, cookies []*http.Cookie) (*http.Re
 	for _, c := range cookies {
 		req.AddCookie(c)
 	}
-	answer, err := w.HTTP.Transport.RoundTrip(req)
-	if err != nil {
-		w.T.Fatal(err)
-	}
-	defer answer.Body.Close()
-	page, err := io.ReadAll(answer.Body)
-	if err != nil {
-		w.T.Fatal(err)
-	}
-	return answer, string(page)
+	browser := httpbrowser.New(w.HTTP.Transport)
+	browser.StopAt = httpbrowser.AnyRedirect
+	page, err := browser.Do(req)
+	rig.MustDo(w.T, err)
+	return page
 }
 
 // knows reports whether the authorization server knows a client, as its page shows.

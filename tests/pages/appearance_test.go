@@ -4,12 +4,12 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
-	"net/http/cookiejar"
 	"net/http/httptest"
 	"net/url"
 	"strings"
 	"testing"
 
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
@@ -31,16 +31,15 @@ func TestAllPagesOfALinkHaveItsLanguageAndBrand(t *testing.T) {
 		g.Must(http.MethodPost, "/v1/links", wire.NewLink{Tenant: "acme", Integration: "crm", Language: language}, &link)
 		return link
 	}
-	jar, _ := cookiejar.New(nil)
-	own, other := &http.Client{Jar: jar}, &http.Client{}
+	own, other := httpbrowser.New(nil), httpbrowser.New(nil)
+	other.Jar = nil
 	link := newLink("de_AT").URL.Reveal()
 	startFlow := func() (state string) {
-		res, err := own.PostForm(link, nil)
+		res, err := own.Post(t.Context(), link, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer res.Body.Close()
-		return url.QueryEscape(res.Request.URL.Query().Get("state"))
+		return url.QueryEscape(res.URL.Query().Get("state"))
 	}
 	cancelled := newLink("ja")
 	g.Must(http.MethodDelete, "/v1/links/"+cancelled.ID, nil, nil)
@@ -49,7 +48,7 @@ func TestAllPagesOfALinkHaveItsLanguageAndBrand(t *testing.T) {
 
 	for _, page := range []struct {
 		name     string
-		browser  *http.Client
+		browser  *httpbrowser.Browser
 		url      string
 		status   int
 		language string
@@ -73,12 +72,10 @@ func TestAllPagesOfALinkHaveItsLanguageAndBrand(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		body, _ := io.ReadAll(res.Body)
-		res.Body.Close()
 		language := res.Header.Get("Content-Language")
-		named, coloured := strings.Contains(string(body), ">Acme<"), strings.Contains(string(body), "#123456")
-		if res.StatusCode != page.status || language != page.language || named != page.branded || coloured != page.branded {
-			t.Errorf("%s: status %d, language %s, name %v, colour %v", page.name, res.StatusCode, language, named, coloured)
+		named, coloured := strings.Contains(res.Body, ">Acme<"), strings.Contains(res.Body, "#123456")
+		if res.Status != page.status || language != page.language || named != page.branded || coloured != page.branded {
+			t.Errorf("%s: status %d, language %s, name %v, colour %v", page.name, res.Status, language, named, coloured)
 		}
 	}
 

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
@@ -82,7 +82,7 @@ func startBlocked(t *testing.T, blocked string) (node *rig.Node, product string)
 // who first declines and then approves. The person then connects their account.
 func TestApprovalInABrowser(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t)
+	browser := chromium.Find(t)
 	const (
 		cancelled = "error=access_denied&error_subcode=cancel"
 		required  = "error=access_denied&error_description=AADSTS90094%3A+Ask+an+administrator."
@@ -107,7 +107,7 @@ func TestApprovalInABrowser(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			node, product := startBlocked(t, c.blocked)
-			in := map[string]any{"executable": chromium.Executable, "phone": c.phone, "pictures": t.ArtifactDir(), "product": product}
+			in := map[string]any{"executable": browser.Executable, "phone": c.phone, "pictures": t.ArtifactDir(), "product": product}
 			var link wire.Link
 			if !c.component {
 				node.Must(http.MethodPost, "/v1/links", wire.NewLink{Tenant: "acme", User: "ada", Integration: "mail", WaitForApproval: true}, &link)
@@ -118,7 +118,7 @@ func TestApprovalInABrowser(t *testing.T) {
 				Faults   []string
 				Approval string
 			}
-			chromium.Run(t, "approval.mjs", in, &seen)
+			browser.Run(t, "approval.mjs", in, &seen)
 			maps.Copy(c.want, map[string]string{
 				"approve": "Approve access to Microsoft 365|Mail sync asks for approval", "declined": "No approval was reported",
 				"approved": "The approval was reported", "ended": "This approval link is no longer valid",

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/tests/support/authserver"
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
@@ -24,7 +24,7 @@ const (
 	leavingName    = "<b>Initech</b> 株式会社 شركة"
 )
 
-// dashboardSeen is what browser/dashboard.mjs prints.
+// dashboardSeen is what chromium/dashboard.mjs prints.
 type dashboardSeen struct {
 	Requests    []string // the origins
 	Complaints  []struct{ Step, Text, URL string }
@@ -60,9 +60,9 @@ type dashboardSeen struct {
 // proxy: a grant is dead, and its customer authorises again at a real authorization server.
 func TestDashboardInABrowser(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t)
+	browser := chromium.Find(t)
 	g, public := startBehindTLS(t)
-	a := rig.SignedAccount{Node: g, Server: rig.StartSigned(t, public+"/callback"), Chromium: chromium, ClientID: authserver.Signed}
+	a := rig.SignedAccount{Node: g, Server: rig.StartSigned(t, public+"/callback"), Chromium: browser, ClientID: authserver.Signed}
 	a.Register(false, "")
 	long := "globex/" + strings.Repeat("0123456789", 10)
 	pictures := ""
@@ -76,8 +76,8 @@ func TestDashboardInABrowser(t *testing.T) {
 		"webhook": "/ui/webhooks/*/app", "integrations": "/ui/integrations", "keys": "/ui/keys", "tenant": "/ui/tenants/initech",
 	}
 	var seen dashboardSeen
-	chromium.Run(t, "dashboard.mjs", map[string]any{
-		"url": public, "executable": chromium.Executable, "key": g.Key, "dead": deadAccount, "deadName": "Acme Corp · ada", "leaving": leavingAccount, "pages": pages, "pictures": pictures,
+	browser.Run(t, "dashboard.mjs", map[string]any{
+		"url": public, "executable": browser.Executable, "key": g.Key, "dead": deadAccount, "deadName": "Acme Corp · ada", "leaving": leavingAccount, "pages": pages, "pictures": pictures,
 	}, &seen)
 	seen.checkWork(t)
 	seen.checkKept(t, g.Key, public)

@@ -13,12 +13,12 @@ import (
 
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/bench/strict/stricttest"
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 
-// connectSeen is what browser/connect.mjs prints.
+// connectSeen is what chromium/connect.mjs prints.
 type connectSeen struct {
 	Complaints []struct{ Step, Text, URL string }
 	Pages      map[string]struct{ URL, Title, Text, Alert string }
@@ -59,7 +59,7 @@ func startBehindTLS(t *testing.T) (g *rig.Node, public string) {
 // behind a proxy, as in production.
 func TestConnectLinksInABrowser(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t)
+	browser := chromium.Find(t)
 	g, public := startBehindTLS(t)
 	logo := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "image/svg+xml")
@@ -120,8 +120,8 @@ func TestConnectLinksInABrowser(t *testing.T) {
 		return l.URL.Reveal()
 	}
 	var seen connectSeen
-	chromium.Run(t, "connect.mjs", map[string]any{
-		"executable": chromium.Executable, "pictures": t.ArtifactDir(), "links": map[string]string{
+	browser.Run(t, "connect.mjs", map[string]any{
+		"executable": browser.Executable, "pictures": t.ArtifactDir(), "links": map[string]string{
 			"looked": link("looked", "crm", ""), "looked2": link("looked2", "crm", ""), "plain": link("plain", "crm", ""), "returning": link("returning", "crm", product.URL+"/done?x=1"),
 			"denying": link("denying", "denying", ""), "asking": link("asking", "asking", ""), "posting": link("posting", "posting", ""), "stolen": link("stolen", "posting", ""), "keys": link("keys", "monitors", product.URL+"/done"),
 			"nothing": public + "/connect/" + strings.Repeat("A", 43),

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
@@ -50,7 +50,7 @@ func startProduct(t *testing.T, node string) *product {
 	return p
 }
 
-// connectionsSeen is what browser/connections.mjs prints.
+// connectionsSeen is what chromium/connections.mjs prints.
 type connectionsSeen struct {
 	Complaints, Faults, Changes []string
 	Texts                       map[string]string
@@ -72,8 +72,8 @@ func useProduct(a rig.SignedAccount, p *product) {
 	a.Must(http.MethodPost, "/v1/sessions", wire.NewSession{Tenant: "acme", Origins: []string{p.url}}, &s)
 	p.session.Store(&s)
 	var seen connectionsSeen
-	chromium := browser.FindComplete(a.T)
-	chromium.Run(a.T, "connections.mjs", map[string]any{"executable": chromium.Executable, "product": p.url + "/", "pictures": a.T.ArtifactDir(), "logins": map[string]string{"ada": "user-1", "bea": "user-2"}}, &seen)
+	browser := chromium.FindComplete(a.T)
+	browser.Run(a.T, "connections.mjs", map[string]any{"executable": browser.Executable, "product": p.url + "/", "pictures": a.T.ArtifactDir(), "logins": map[string]string{"ada": "user-1", "bea": "user-2"}}, &seen)
 	for page, want := range map[string]string{
 		"ended": "Needs your permission again", "open": "Continue in the new window.", "closed": "Not connected yet.", "again": "127.0.0.1: Connected", "phone": "Needs your permission again",
 		"popup": "erneut verbinden", "used": "schon benutzt",
@@ -94,21 +94,21 @@ func useProduct(a rig.SignedAccount, p *product) {
 	a.Is(wire.StateActive)
 }
 
-// componentSeen is what browser/components.mjs prints.
+// componentSeen is what chromium/components.mjs prints.
 type componentSeen struct {
 	Complaints, Faults, Logos []string
 	Changes                   map[string]int
 	Focus, BadDay             map[string]string
 	Ending                    string // the row of an account whose key ends soon
 	Overflow                  int
-	Design                    map[string]string // see browser/componentdesign.mjs
+	Design                    map[string]string // see chromium/componentdesign.mjs
 }
 
 // TestComponentInFrameworks lets a customer connect accounts on pages with and without frameworks,
 // replace a key that ends soon, rename an account and disconnect it. Then requests fail.
 func TestComponentInFrameworks(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t)
+	browser := chromium.Find(t)
 	g := rig.StartGrantd(t)
 	provider := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/logo.svg" {
@@ -142,7 +142,7 @@ func TestComponentInFrameworks(t *testing.T) {
 	g.Must(http.MethodPost, "/v1/sessions", wire.NewSession{Tenant: "acme", Allow: []string{wire.AllowConnect, wire.AllowRename, wire.AllowDisconnect}}, &s)
 	var seen componentSeen
 	pictures := t.ArtifactDir()
-	chromium.Run(t, "components.mjs", map[string]any{"executable": chromium.Executable, "node": g.URL, "key": s.Key.Reveal(), "pictures": pictures}, &seen)
+	browser.Run(t, "components.mjs", map[string]any{"executable": browser.Executable, "node": g.URL, "key": s.Key.Reveal(), "pictures": pictures}, &seen)
 	copyToManual(t, filepath.Join(pictures, "component-many.png"), "component.png")
 	if len(seen.Complaints)+len(seen.Faults)+seen.Overflow > 0 {
 		t.Errorf("complaints %q, faults %q, %d pixels too wide", seen.Complaints, seen.Faults, seen.Overflow)

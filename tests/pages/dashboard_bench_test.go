@@ -1,7 +1,6 @@
 package pages
 
 import (
-	"io"
 	"maps"
 	"net/http"
 	"net/url"
@@ -12,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/tests/support/rig"
 )
 
@@ -66,34 +66,20 @@ var dashboardPages = map[string]string{
 func BenchmarkDashboard(b *testing.B) {
 	node, _, key := rig.StartDev(b)
 	newFleet(b, node, key, 10_000).haveABadDay()
-	browser := &http.Client{Timeout: time.Minute, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
-	var session []*http.Cookie
-	fetch := func(b *testing.B, method, path, form string, want int) string {
+	browser := httpbrowser.New(nil)
+	browser.StopAt = httpbrowser.AnyRedirect
+	fetch := func(b *testing.B, method, path string, form url.Values, want int) string {
 		b.Helper()
-		r, err := http.NewRequestWithContext(b.Context(), method, node+path, strings.NewReader(form))
-		if err != nil {
-			b.Fatal(err)
+		page, err := browser.Send(b.Context(), method, node+path, form)
+		if err != nil || page.Status != want || strings.Contains(page.Body, `action="/ui/signin"`) {
+			b.Fatalf("%s: %v: %s", path, err, page)
 		}
-		r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-		for _, c := range session {
-			r.AddCookie(c)
-		}
-		res, err := browser.Do(r)
-		if err != nil {
-			b.Fatal(err)
-		}
-		defer res.Body.Close()
-		page, err := io.ReadAll(res.Body)
-		if err != nil || res.StatusCode != want || strings.Contains(string(page), `action="/ui/signin"`) {
-			b.Fatalf("%s: status %d, %v: %s", path, res.StatusCode, err, page)
-		}
-		session = append(session, res.Cookies()...)
-		return string(page)
+		return page.Body
 	}
-	fetch(b, http.MethodPost, "/ui/signin", url.Values{"key": {key.Reveal()}}.Encode(), http.StatusSeeOther)
+	fetch(b, http.MethodPost, "/ui/signin", url.Values{"key": {key.Reveal()}}, http.StatusSeeOther)
 	processorTime := func(b *testing.B) time.Duration {
 		b.Helper()
-		found := regexp.MustCompile(`\nprocess_cpu_seconds_total (\S+)`).FindStringSubmatch(fetch(b, http.MethodGet, "/metrics", "", http.StatusOK))
+		found := regexp.MustCompile(`\nprocess_cpu_seconds_total (\S+)`).FindStringSubmatch(fetch(b, http.MethodGet, "/metrics", nil, http.StatusOK))
 		if found == nil {
 			b.Skip("the node does not report its processor time on this system")
 		}
@@ -105,10 +91,10 @@ func BenchmarkDashboard(b *testing.B) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(dashboardPages)) {
 		b.Run(name, func(b *testing.B) {
-			fetch(b, http.MethodGet, dashboardPages[name], "", http.StatusOK) // the first request parses the templates
+			fetch(b, http.MethodGet, dashboardPages[name], nil, http.StatusOK) // the first request parses the templates
 			before := processorTime(b)
 			for b.Loop() {
-				fetch(b, http.MethodGet, dashboardPages[name], "", http.StatusOK)
+				fetch(b, http.MethodGet, dashboardPages[name], nil, http.StatusOK)
 			}
 			each := (processorTime(b) - before) / time.Duration(b.N)
 			b.ReportMetric(each.Seconds()*1000, "cpu-ms/op")

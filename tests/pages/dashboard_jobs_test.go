@@ -5,9 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"html"
-	"io"
 	"net/http"
-	"net/http/cookiejar"
 	"net/http/httptest"
 	"net/url"
 	"regexp"
@@ -18,6 +16,7 @@ import (
 
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/bench/strict/stricttest"
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
@@ -25,76 +24,59 @@ import (
 // formUser uses the dashboard as a browser without JavaScript does.
 type formUser struct {
 	*rig.Node
-	client *http.Client
-}
-
-// shownPage is the page at which a request has arrived, after all redirects.
-type shownPage struct {
-	status     int
-	path, html string
-}
-
-func (p shownPage) String() string {
-	_, text, _ := strings.Cut(p.html, "<h1>")
-	return fmt.Sprintf("%d at %s: %.2000s", p.status, p.path, text)
+	browser *httpbrowser.Browser
 }
 
 func useForms(g *rig.Node, key string) formUser {
-	jar, err := cookiejar.New(nil)
+	browser := httpbrowser.New(g.HTTP.Transport)
+	_, err := browser.Post(g.T.Context(), g.URL+"/ui/signin", url.Values{"key": {key}, "next": {"/ui/providers/slack"}})
 	rig.MustDo(g.T, err)
-	u := formUser{g, &http.Client{Jar: jar, Transport: g.HTTP.Transport, Timeout: time.Minute}}
-	u.arrive(u.client.PostForm(g.URL+"/ui/signin", url.Values{"key": {key}, "next": {"/ui/providers/slack"}}))
-	return u
+	return formUser{g, browser}
 }
 
-func (u formUser) arrive(res *http.Response, err error) shownPage {
+func (u formUser) open(path string) httpbrowser.Page {
 	u.T.Helper()
+	page, err := u.browser.Open(u.T.Context(), u.URL+path)
 	rig.MustDo(u.T, err)
-	defer res.Body.Close()
-	body, err := io.ReadAll(res.Body)
-	rig.MustDo(u.T, err)
-	return shownPage{res.StatusCode, res.Request.URL.RequestURI(), string(body)}
+	return page
 }
-
-func (u formUser) open(path string) shownPage {
-	u.T.Helper()
-	return u.arrive(u.client.Get(u.URL + path))
-}
-
-var hiddenField = regexp.MustCompile(`<input type="hidden" name="([^"]+)" value="([^"]*)"`)
 
 // submit sends the hidden fields of a page to an address, with pairs of names and values that a person has entered.
-func (u formUser) submit(p shownPage, action string, entered ...string) shownPage {
+func (u formUser) submit(p httpbrowser.Page, action string, entered ...string) httpbrowser.Page {
 	u.T.Helper()
 	form := url.Values{}
-	for _, found := range hiddenField.FindAllStringSubmatch(p.html, -1) {
-		form.Add(found[1], html.UnescapeString(found[2]))
+	for _, shown := range p.Forms() {
+		for name, values := range shown.Hidden() {
+			form[name] = append(form[name], values...)
+		}
 	}
 	for i := 0; i < len(entered); i += 2 {
 		form.Add(entered[i], entered[i+1])
 	}
-	return u.arrive(u.client.PostForm(u.URL+action, form))
+	page, err := u.browser.Post(u.T.Context(), u.URL+action, form)
+	rig.MustDo(u.T, err)
+	return page
 }
 
-func (u formUser) wants(p shownPage, texts ...string) {
+func (u formUser) wants(p httpbrowser.Page, texts ...string) {
 	u.T.Helper()
 	for _, text := range texts {
-		if !strings.Contains(p.html, text) {
+		if !strings.Contains(p.Body, text) {
 			u.T.Fatalf("there is no %q in %s", text, p)
 		}
 	}
 }
 
 // results waits until a batch has finished, and returns the rows of its export by account id.
-func (u formUser) results(batch shownPage) map[string][]string {
+func (u formUser) results(batch httpbrowser.Page) map[string][]string {
 	u.T.Helper()
 	u.Eventually(func() error {
-		if p := u.open(batch.path); !strings.Contains(p.html, "Finished: ") {
+		if p := u.open(batch.URL.RequestURI()); !strings.Contains(p.Body, "Finished: ") {
 			return fmt.Errorf("the batch has not finished: %s", p)
 		}
 		return nil
 	})
-	rows, err := csv.NewReader(strings.NewReader(u.open(batch.path + "/results.csv").html)).ReadAll()
+	rows, err := csv.NewReader(strings.NewReader(u.open(batch.URL.RequestURI() + "/results.csv").Body)).ReadAll()
 	rig.MustDo(u.T, err)
 	byID := map[string][]string{}
 	for _, row := range rows[1:] {
@@ -152,7 +134,7 @@ func (u formUser) offboardsATenantWithLinks() {
 		u.T.Errorf("the links were %q, and are %q after the offboarding", before, after)
 	}
 	u.Eventually(func() error {
-		if p := u.open("/ui/audit?tenant=parting"); !strings.Contains(p.html, "Deleted a tenant") {
+		if p := u.open("/ui/audit?tenant=parting"); !strings.Contains(p.Body, "Deleted a tenant") {
 			return fmt.Errorf("the tenant's audit log lacks its deletion: %s", p)
 		}
 		return nil
@@ -185,7 +167,7 @@ func (u formUser) disconnectsOnlyWhatWasConfirmed() {
 	u.importGrant("staying", "same", "2")
 	const action = "/ui/bulk/disconnect?tenant=leaving"
 	asked := u.submit(u.open("/ui/accounts?tenant=leaving"), "/ui/bulk/disconnect?tenant=leaving", "all", "yes")
-	u.wants(u.open(asked.path), "Disconnect 4 accounts?") // the browser can go back to it
+	u.wants(u.open(asked.URL.RequestURI()), "Disconnect 4 accounts?") // the browser can go back to it
 
 	u.importGrant("leaving", "later", "1")
 	u.Must(http.MethodPost, "/v1/accounts/leaving/refreshed/refresh", nil, nil)
@@ -198,11 +180,11 @@ func (u formUser) disconnectsOnlyWhatWasConfirmed() {
 	if got := u.results(batch); len(got) != 3 || got["same"][0] != "succeeded" || got["refreshed"][0] != "succeeded" || got["reconnected"][0] != "skipped" {
 		u.T.Errorf("the results are %q", got)
 	}
-	u.wants(u.open(batch.path), "2 succeeded, 0 failed, 1 left alone", "Not included: 1 account")
+	u.wants(u.open(batch.URL.RequestURI()), "2 succeeded, 0 failed, 1 left alone", "Not included: 1 account")
 	u.wantsStates("leaving", map[string]string{"same": wire.StateDisconnected, "refreshed": wire.StateDisconnected, "reconnected": wire.StateActive, "later": wire.StateActive})
 
 	u.importGrant("leaving", "same", "3")
-	if again := u.submit(asked, action); again.path != batch.path {
+	if again := u.submit(asked, action); again.URL.RequestURI() != batch.URL.RequestURI() {
 		u.T.Errorf("the same form leads to %s, and not to its batch", again)
 	}
 	u.wantsStates("leaving", map[string]string{"same": wire.StateActive})
@@ -217,25 +199,25 @@ func (u formUser) makesLinksOnce() {
 	if len(links) != 2 || !strings.Contains(links["same"][2], "/connect/") || links["same"][2] == links["gone"][2] {
 		u.T.Fatalf("the links are %q", links)
 	}
-	if again := u.submit(list, "/ui/bulk/links", ticked...); again.path != batch.path {
+	if again := u.submit(list, "/ui/bulk/links", ticked...); again.URL.RequestURI() != batch.URL.RequestURI() {
 		u.T.Errorf("the same form leads to %s, and not to its batch", again)
 	}
-	if other := useForms(u.Node, u.Key).open(batch.path); other.status != http.StatusNotFound {
+	if other := useForms(u.Node, u.Key).open(batch.URL.RequestURI()); other.Status != http.StatusNotFound {
 		u.T.Errorf("another session sees %s", other)
 	}
-	u.wants(u.open("/ui/bulk/links?tenant=leaving"), "You started such a batch", batch.path)
+	u.wants(u.open("/ui/bulk/links?tenant=leaving"), "You started such a batch", batch.URL.RequestURI())
 	refreshed := u.results(u.submit(list, "/ui/bulk/refresh", ticked...))
 	if refreshed["same"][0] != "succeeded" || refreshed["gone"][0] != "skipped" || !strings.Contains(refreshed["gone"][1], "make a link") {
 		u.T.Errorf("the results of the refresh are %q", refreshed)
 	}
 	u.KillAndRestart()
 	u.Eventually(func() error { // until the shards have leaders again
-		if p := u.open("/ui/accounts"); !strings.Contains(p.html, batch.path) {
+		if p := u.open("/ui/accounts"); !strings.Contains(p.Body, batch.URL.RequestURI()) {
 			return fmt.Errorf("after a restart, the list does not lead to the batch: %s", p)
 		}
 		return nil
 	})
-	u.wants(u.open(batch.path), links["same"][2])
+	u.wants(u.open(batch.URL.RequestURI()), links["same"][2])
 }
 
 func (u formUser) connectsInEveryWay() {
@@ -244,7 +226,7 @@ func (u formUser) connectsInEveryWay() {
 	u.Must(http.MethodPut, "/v1/integrations/demo", wire.NewIntegration{
 		Provider: wire.ProviderCustom, ClientID: demo.ID, ClientSecret: wire.Secret(demo.Secret.Reveal()), Settings: map[string]json.RawMessage{"issuer": wire.AppendString(nil, issuer)},
 	}, nil)
-	connect := func(integration, way string, entered ...string) shownPage {
+	connect := func(integration, way string, entered ...string) httpbrowser.Page {
 		return u.submit(u.open("/ui/connect?integration="+integration+"&way="+way), "/ui/connect", append(entered, "tenant", "acme", "id", way)...)
 	}
 	for _, tc := range []struct {
@@ -259,15 +241,15 @@ func (u formUser) connectsInEveryWay() {
 	} {
 		stored := connect(tc.integration, tc.way, tc.entered...)
 		u.wants(stored, "Show the token")
-		u.wants(u.submit(stored, stored.path), `readonly value="`+tc.token)
+		u.wants(u.submit(stored, stored.URL.RequestURI()), `readonly value="`+tc.token)
 		u.wants(connect(tc.integration, tc.way, tc.entered...), "exists already")
 	}
 	u.wants(connect("demo", "link", "send", "yes"), "/connect/", "/ui/connected?account=acme%2Flink")
 	u.wants(u.open("/ui/connected?account=acme/link&status=success"), "not connected yet")
 
 	code := connect("demo", "device")
-	next := regexp.MustCompile(`href="(/ui/connected[^"]+)"`).FindStringSubmatch(code.html)
-	if next == nil || !strings.Contains(code.html, issuer) {
+	next := regexp.MustCompile(`href="(/ui/connected[^"]+)"`).FindStringSubmatch(code.Body)
+	if next == nil || !strings.Contains(code.Body, issuer) {
 		u.T.Fatalf("there is no device code: %s", code)
 	}
 	u.wants(u.open(html.UnescapeString(next[1])), "not connected yet")

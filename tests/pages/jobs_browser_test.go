@@ -15,7 +15,7 @@ import (
 
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/bench/strict/stricttest"
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
@@ -23,7 +23,7 @@ import (
 // TestOperatorsJobsInABrowser does an operator's jobs at a new node, in a real browser, and counts the clicks.
 func TestOperatorsJobsInABrowser(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t)
+	browser := chromium.Find(t)
 	g, public := startBehindTLS(t)
 	demo := strict.DemoClients()[0]
 	demo.RedirectURIs = []string{public + "/callback"}
@@ -40,8 +40,8 @@ func TestOperatorsJobsInABrowser(t *testing.T) {
 		dashboardSeen
 		Clicks map[string]int
 	}
-	chromium.Run(t, "jobs.mjs", map[string]any{
-		"url": public, "executable": chromium.Executable, "key": g.Key, "pictures": pictures, "dead": dead,
+	browser.Run(t, "jobs.mjs", map[string]any{
+		"url": public, "executable": browser.Executable, "key": g.Key, "pictures": pictures, "dead": dead,
 		"issuer": issuer, "clientID": demo.ID, "clientSecret": demo.Secret.Reveal(), "receiver": receiver.URL,
 	}, &seen)
 

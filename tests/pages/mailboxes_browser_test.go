@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/tests/support/authserver"
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
@@ -28,7 +28,7 @@ const (
 // way in a popup than on a phone, and if the application confirms its links.
 func TestMailboxesInABrowser(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t)
+	browser := chromium.Find(t)
 	for name, c := range map[string]struct{ phone, confirms bool }{
 		"desktop":           {},
 		"desktop-confirmed": {confirms: true},
@@ -42,8 +42,8 @@ func TestMailboxesInABrowser(t *testing.T) {
 				Faults []string
 			}
 			pictures := t.ArtifactDir()
-			chromium.Run(t, "mailboxes.mjs", map[string]any{
-				"executable": chromium.Executable, "product": app.url, "phone": c.phone, "confirms": c.confirms, "pictures": pictures,
+			browser.Run(t, "mailboxes.mjs", map[string]any{
+				"executable": browser.Executable, "product": app.url, "phone": c.phone, "confirms": c.confirms, "pictures": pictures,
 				"mailboxes": []string{adasMailbox, beasMailbox, salesMailbox},
 			}, &seen)
 			if name == "desktop" {

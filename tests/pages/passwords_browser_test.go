@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
@@ -16,7 +16,7 @@ import (
 // origin of all pages. It runs without TLS, because the tests have no certificate that Chromium trusts.
 func TestFormsWithAPasswordManager(t *testing.T) {
 	t.Parallel()
-	chromium := browser.FindComplete(t)
+	browser := chromium.FindComplete(t)
 	g := rig.StartGrantd(t)
 	api := httptest.NewServer(keyedAPI())
 	t.Cleanup(api.Close)
@@ -51,8 +51,8 @@ func TestFormsWithAPasswordManager(t *testing.T) {
 		Filled           map[string][]string
 		Pasted, Scripted string
 	}
-	chromium.Run(t, "passwords.mjs", map[string]any{
-		"executable": chromium.Executable, "profile": t.TempDir(), "links": links,
+	browser.Run(t, "passwords.mjs", map[string]any{
+		"executable": browser.Executable, "profile": t.TempDir(), "links": links,
 		"signIn":   map[string]any{"link": g.URL + "/ui/", "values": map[string]string{"key": g.Key}},
 		"pasted":   map[string]any{"link": links["two keys"], "values": map[string]string{"api_key": "good-key", "app_key": "app-key"}},
 		"scripted": map[string]any{"link": links["user and password"], "values": map[string]string{"username": "good-key", "password": "app-key"}},

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
@@ -33,7 +33,7 @@ func TestPicturesOfTheManual(t *testing.T) {
 	if folder == "" {
 		t.Skip("make pictures runs this")
 	}
-	chromium := browser.Find(t)
+	browser := chromium.Find(t)
 	g := rig.StartGrantd(t)
 	// The node's first look at all accounts, ten seconds after its start, tells it how many usually need reauth.
 	// Only a later rise is a finding.
@@ -54,8 +54,8 @@ func TestPicturesOfTheManual(t *testing.T) {
 		Flaws []string
 	}
 	pages := map[string]string{"dashboard.png": "/ui/", "account.png": dashboardPages["account"], "tenant.png": dashboardPages["tenant"]}
-	chromium.Run(t, "pictures.mjs", map[string]any{
-		"url": g.URL, "executable": chromium.Executable, "key": g.Key, "pages": pages, "folder": folder, "all": dashboardPages, "folderOfAll": os.Getenv("GRANTD_ALL_PICTURES"),
+	browser.Run(t, "pictures.mjs", map[string]any{
+		"url": g.URL, "executable": browser.Executable, "key": g.Key, "pages": pages, "folder": folder, "all": dashboardPages, "folderOfAll": os.Getenv("GRANTD_ALL_PICTURES"),
 	}, &seen)
 	for _, flaw := range seen.Flaws {
 		t.Error(flaw)

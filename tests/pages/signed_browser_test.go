@@ -8,7 +8,7 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/tests/support/authserver"
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
@@ -22,12 +22,12 @@ import (
 // a code. At the end the account is disconnected and its grant is revoked.
 func TestGrantOfASigningClientLivesItsLifeInABrowser(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t)
+	browser := chromium.Find(t)
 	for client, tokenType := range map[string]string{authserver.Signed: "Bearer", authserver.Bound: "DPoP"} {
 		t.Run(client, func(t *testing.T) {
 			g, public := startBehindTLS(t)
 			p := startProduct(t, public)
-			a := rig.SignedAccount{Node: g, Server: rig.StartSigned(t, public+"/callback"), Chromium: chromium, ClientID: client, Returns: []string{p.url}}
+			a := rig.SignedAccount{Node: g, Server: rig.StartSigned(t, public+"/callback"), Chromium: browser, ClientID: client, Returns: []string{p.url}}
 			a.Register(tokenType == "DPoP", "")
 			a.FollowLink()
 			a.Refreshes(tokenType)

@@ -3,7 +3,6 @@ package pages
 import (
 	"flag"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"os"
@@ -15,12 +14,13 @@ import (
 
 	"github.com/grantd/grantd/internal/time/retry"
 	"github.com/grantd/grantd/tests/support/authserver"
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
 
-// signInSeen is what browser/signin.mjs prints.
+// signInSeen is what chromium/signin.mjs prints.
 type signInSeen struct {
 	Texts            map[string]string
 	Problems         []string
@@ -34,7 +34,7 @@ type signInSeen struct {
 // groups and addresses only from its userinfo endpoint.
 func TestPeopleSignInAtARealIssuer(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t)
+	browser := chromium.Find(t)
 	g, public := startBehindTLS(t)
 	issuer := authserver.Start(t, authserver.OIDCProvider, authserver.Options{
 		RedirectURI: public + "/ui/signin/callback", AccessTTL: time.Hour,
@@ -63,7 +63,7 @@ func TestPeopleSignInAtARealIssuer(t *testing.T) {
 		pictures = t.ArtifactDir()
 	}
 	var seen signInSeen
-	chromium.Run(t, "signin.mjs", map[string]any{"url": public, "executable": chromium.Executable, "zone": zoneAtNight(time.Now()), "pictures": pictures}, &seen)
+	browser.Run(t, "signin.mjs", map[string]any{"url": public, "executable": browser.Executable, "zone": zoneAtNight(time.Now()), "pictures": pictures}, &seen)
 	for page, want := range map[string][]string{
 		"refused": {"you have no role", "lead@example.com does not count"}, "header": {"On-call engineer", "admin"},
 		"keys": {"sales-assistant", "made by on-call@example.com", "u-1042"}, "callers": {"Nightly sync", "Reports <b>"}, "audit": {"Read from the node n1", "Took a token"},
@@ -90,12 +90,12 @@ func TestPeopleSignInAtARealIssuer(t *testing.T) {
 	if page := page(g, "/ui/signin/start", nil); !strings.Contains(page, "API keys still sign in") {
 		t.Errorf("a new sign-in shows %s", page)
 	}
-	direct := &http.Client{Transport: g.HTTP.Transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
-	res, err := direct.PostForm(g.URL+"/ui/signin", url.Values{"key": {g.Key}})
+	direct := httpbrowser.New(g.HTTP.Transport)
+	direct.StopAt = httpbrowser.AnyRedirect
+	res, err := direct.Post(t.Context(), g.URL+"/ui/signin", url.Values{"key": {g.Key}})
 	rig.MustDo(t, err)
-	res.Body.Close()
 	if len(res.Cookies()) != 1 || !strings.Contains(page(g, "/ui/keys", res.Cookies()[0]), "sales-assistant") {
-		t.Errorf("an API key does not sign in: %s", res.Status)
+		t.Errorf("an API key does not sign in: %s", res)
 	}
 
 	rig.Rewrite(t, config, func(s string) string { return strings.Replace(s, "groups: [platform], ", "", 1) })
@@ -149,12 +149,9 @@ func page(g *rig.Node, path string, cookie *http.Cookie) string {
 	if cookie != nil {
 		req.AddCookie(cookie)
 	}
-	res, err := g.HTTP.Do(req)
+	shown, err := httpbrowser.New(g.HTTP.Transport).Do(req)
 	rig.MustDo(g.T, err)
-	defer res.Body.Close()
-	page, err := io.ReadAll(res.Body)
-	rig.MustDo(g.T, err)
-	return string(page)
+	return shown.Body
 }
 
 // hangUpUntil makes the node read its configuration again, and waits for the effect.

@@ -116,5 +116,5 @@ func signsForCouchDB(r *run) {
 		"inputs": [{"name": "username", "title": "User", "secret": false}, {"name": "key", "title": "Key"}],
 		"request_jwt": {"algorithm": "HS512", "key_input": "key", "header": {"kid": "key-1"}, "claims": {"sub": "{username}"}}}`), nil)
 	r.changingForm(func(form url.Values) { form.Set("key", password) })
-	r.mustCall(r.connect(r.Browser(), "signed", "bob"), "/_session").Find(`("name":"bob".*"authenticated":"jwt")`)
+	r.mustCall(r.connect(r.Visitor(), "signed", "bob"), "/_session").Find(`("name":"bob".*"authenticated":"jwt")`)
 }

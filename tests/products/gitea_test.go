@@ -31,7 +31,7 @@ func gitea() product {
 	configure := func(s *site, oauth2 string) (program, flag string) {
 		return s.Programs + "/env/bin/gitea", "--config=" + s.Write("app.ini", fmt.Sprintf(giteaConfig, s.Folder, s.Port, s.URL)+oauth2)
 	}
-	signIn := func(b *browser, person, address string) {
+	signIn := func(b *visitor, person, address string) {
 		b.Open(address)
 		b.Submit(url.Values{"user_name": {person}, "password": {password}})
 	}
@@ -54,7 +54,7 @@ func gitea() product {
 		AddPerson: func(s *site, person string) {
 			s.Call(admin, "POST", "/api/v1/admin/users", fmt.Sprintf(`{"username": %q, "email": "%[1]s@acme.example", "password": %q, "must_change_password": false}`, person, password))
 		},
-		Consent: func(b *browser, person, address string) {
+		Consent: func(b *visitor, person, address string) {
 			signIn(b, person, address)
 			b.Submit(url.Values{"granted": {"true"}})
 		},
@@ -64,7 +64,7 @@ func gitea() product {
 		List:      "/users/search?limit=1",
 		Accepts:   acceptsBearer("/api/v1/user"),
 		Revoke: func(s *site, a account) {
-			b := s.Browser()
+			b := s.Visitor()
 			signIn(b, a.Person, "/user/settings/applications")
 			b.Send("POST", b.Page.Find(`"([^"]*/revoke/\d+)"`), url.Values{"_csrf": {b.Page.Find(`csrfToken: '([^']*)`)}}).ok()
 		},
@@ -92,8 +92,8 @@ func reachesGit(r *run) {
 // Gitea answers a second consent with the scopes of the first, and does not say so.
 func claimsNoFurtherScope(r *run) {
 	const further = "read:notification"
-	a := r.connect(r.Browser(), r.integrate("read:user"), r.addPerson("ada"))
-	r.follow(r.Browser(), a, "read:user", further)
+	a := r.connect(r.Visitor(), r.integrate("read:user"), r.addPerson("ada"))
+	r.follow(r.Visitor(), a, "read:user", further)
 	claimed := slices.Contains(r.show(a).Scopes, further)
 	if answer := r.call(a, "/notifications"); claimed != (answer.Status == http.StatusOK) {
 		r.T.Errorf("the account has the scopes %v, but %v", r.show(a).Scopes, answer)

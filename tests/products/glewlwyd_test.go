@@ -44,11 +44,11 @@ const glewlwydPlugin = `{"module": "oidc", "name": "oidc", "parameters": {
 	"introspection-revocation-allowed": true, "introspection-revocation-allow-target-client": true}}`
 
 func glewlwyd() product {
-	signIn := func(b *browser, person, password string) *browser {
+	signIn := func(b *visitor, person, password string) *visitor {
 		b.Send("POST", "/api/auth/", map[string]string{"username": person, "password": password}).ok()
 		return b
 	}
-	var admin *browser
+	var admin *visitor
 	return product{
 		Name:    "Glewlwyd",
 		Entry:   "glewlwyd",
@@ -58,7 +58,7 @@ func glewlwyd() product {
 			s.Run("mkdir", "none")
 			config := s.Write("config", fmt.Sprintf(glewlwydConfig, s.Port, s.URL, s.Programs+"/usr/lib/glewlwyd", s.Folder.Path("none")))
 			s.Serve("/config", s.Programs+"/usr/bin/glewlwyd", "--config-file="+config)
-			admin = signIn(s.Browser(), "admin", "password") // as in every new installation
+			admin = signIn(s.Visitor(), "admin", "password") // as in every new installation
 			admin.Send("POST", "/api/mod/plugin/", fmt.Sprintf(glewlwydPlugin, s.URL)).ok()
 			version, err := os.ReadFile(s.Programs + "/version")
 			rig.MustDo(s.T, err)
@@ -72,7 +72,7 @@ func glewlwyd() product {
 		AddPerson: func(_ *site, person string) {
 			admin.Send("POST", "/api/user/", fmt.Sprintf(`{"username": %q, "password": %q, "enabled": true, "scope": ["openid", "g_profile"]}`, person, password)).ok()
 		},
-		Consent: func(b *browser, person, address string) { // as the script of its login page does
+		Consent: func(b *visitor, person, address string) { // as the script of its login page does
 			_, query, _ := strings.Cut(address, "?")
 			asked, err := url.ParseQuery(query)
 			rig.MustDo(b.Site.T, err)
@@ -85,13 +85,13 @@ func glewlwyd() product {
 		Forbidden: "/user/",
 		Accepts:   acceptsBearer("/api/oidc/userinfo"),
 		HasGrant: func(s *site, a account) bool {
-			return strings.Contains(signIn(s.Browser(), a.Person, password).Open("/api/oidc/token").ok().Body, `"enabled":true`)
+			return strings.Contains(signIn(s.Visitor(), a.Person, password).Open("/api/oidc/token").ok().Body, `"enabled":true`)
 		},
 		EndToken: func(s *site, a account) {
 			s.Call(basic(a.Integration, "client-secret"), "POST", "/api/oidc/revoke", url.Values{"token": {secretOf(a.Token)}})
 		},
 		Revoke: func(s *site, a account) {
-			b := signIn(s.Browser(), a.Person, password)
+			b := signIn(s.Visitor(), a.Person, password)
 			b.Send("DELETE", "/api/oidc/token/"+url.QueryEscape(b.Open("/api/oidc/token").Field("0.token_hash")), nil).ok()
 		},
 		Expire: func(s *site, _ account) {

@@ -1,34 +1,29 @@
 package products
 
 import (
-	"context"
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"regexp"
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/tests/support/rig"
 )
 
-// A reply is an HTTP response that has been read.
+// A reply is a response whose methods fail the test if it lacks something.
 type reply struct {
-	Status int
-	Header http.Header
-	Body   string
-	URL    *url.URL // of the last request
+	httpbrowser.Page
 
 	t *testing.T
 }
 
 // send makes a request; see [site.Try].
-func send(t *testing.T, c *http.Client, header, method, address string, body any) reply {
+func send(t *testing.T, browser *httpbrowser.Browser, header, method, address string, body any) reply {
 	t.Helper()
 	text, media := "", "application/json"
 	switch body := body.(type) {
@@ -40,9 +35,7 @@ func send(t *testing.T, c *http.Client, header, method, address string, body any
 	default:
 		text = toJSON(t, body)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
-	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, method, address, strings.NewReader(text))
+	req, err := http.NewRequestWithContext(t.Context(), method, address, strings.NewReader(text))
 	rig.MustDo(t, err)
 	if text != "" {
 		req.Header.Set("Content-Type", media)
@@ -51,18 +44,19 @@ func send(t *testing.T, c *http.Client, header, method, address string, body any
 		name, value, _ := strings.Cut(line, ":")
 		req.Header.Set(name, strings.TrimSpace(value))
 	}
-	res, err := c.Do(req)
+	page, err := browser.Do(req)
 	rig.MustDo(t, err)
-	defer res.Body.Close()
-	answer, err := io.ReadAll(res.Body)
-	rig.MustDo(t, err)
-	return reply{res.StatusCode, res.Header, string(answer), res.Request.URL, t}
+	return reply{page, t}
 }
 
 const formMedia = "application/x-www-form-urlencoded"
 
-// stay makes a client follow no redirect.
-func stay(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+// direct returns a client for a single request, which follows no redirect.
+func direct(transport http.RoundTripper) *httpbrowser.Browser {
+	browser := httpbrowser.New(transport)
+	browser.StopAt = httpbrowser.AnyRedirect
+	return browser
+}
 
 func bearer(token string) string { return "Authorization: Bearer " + token }
 
@@ -77,12 +71,6 @@ func toJSON(t *testing.T, v any) string {
 	e.SetEscapeHTML(false)
 	rig.MustDo(t, e.Encode(v))
 	return strings.TrimSpace(text.String())
-}
-
-var markup = regexp.MustCompile(`(?s)(<head>.*?</head>|<script.*?</script>|<style.*?</style>|<[^>]*>|\s)+`)
-
-func (r reply) String() string {
-	return fmt.Sprintf("%s answered %d %.600s", r.URL.Path, r.Status, markup.ReplaceAllString(r.Body, " "))
 }
 
 // ok requires a status below 400.

@@ -44,7 +44,7 @@ func jupyterHub() product {
 			return n
 		},
 		AddPerson: func(s *site, person string) { s.Call(admin, "POST", "/hub/api/users/"+person, nil) },
-		Consent: func(b *browser, person, address string) {
+		Consent: func(b *visitor, person, address string) {
 			b.Open(address)
 			b.Submit(url.Values{"username": {person}, "password": {password}})
 			b.Submit(nil)

@@ -43,7 +43,7 @@ func keycloak() product {
 				"realmRoles": ["offline_access"], "clientRoles": {"realm-management": ["view-realm"], "account": ["view-profile"]},
 				"credentials": [{"type": "password", "value": %q}]}]}`, person, password))
 		},
-		Consent: func(b *browser, person, address string) {
+		Consent: func(b *visitor, person, address string) {
 			b.Open(address)
 			b.Submit(url.Values{"username": {person}, "password": {password}})
 		},
@@ -70,7 +70,7 @@ func keycloak() product {
 			{Name: "sign-out", Run: outlivesASignOut},
 			{Name: "pushed request", Run: pushesTheRequest},
 			{Name: "narrow token", Run: narrowsAToken},
-			{Name: "two sessions with openid", Run: func(r *run) { disconnectInTurn(r, r.Browser(), r.Browser(), "openid") }},
+			{Name: "two sessions with openid", Run: func(r *run) { disconnectInTurn(r, r.Visitor(), r.Visitor(), "openid") }},
 		},
 	}
 }
@@ -87,7 +87,7 @@ func keycloakUser(s *site, a account) string {
 }
 
 func outlivesASignOut(r *run) {
-	b := r.Browser()
+	b := r.Visitor()
 	a := r.connect(b, r.integrate(), r.addPerson("ada"))
 	r.do(a.Person+" signs out", func() {
 		b.Open(keycloakOAuth + "/logout")
@@ -102,11 +102,11 @@ func pushesTheRequest(r *run) {
 	r.do("require pushed requests of "+id, func() {
 		keycloakAdmin(r.site, "PUT", "/realms/acme/clients/"+id, `{"attributes": {"require.pushed.authorization.requests": "true"}}`)
 	})
-	r.connect(r.Browser(), id, r.addPerson("ada"))
+	r.connect(r.Visitor(), id, r.addPerson("ada"))
 }
 
 func narrowsAToken(r *run) {
-	a := r.connect(r.Browser(), r.integrate("address", "phone"), r.addPerson("ada"))
+	a := r.connect(r.Visitor(), r.integrate("address", "phone"), r.addPerson("ada"))
 	narrow, err := r.api.NarrowToken(r.T.Context(), a.Name, wire.Narrowing{Scopes: []string{"phone"}}, 0)
 	rig.MustDo(r.T, err)
 	r.expectAccepted(narrow)

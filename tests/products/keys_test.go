@@ -41,7 +41,7 @@ func mistyped(input string) step {
 			form.Set(input, value[:len(value)-1]+wrong)
 		})
 		a := account{Name: r.unique("tenant") + "/main", Integration: r.integrate(), Person: r.addPerson("ada")}
-		r.follow(r.Browser(), a).Find("(was not accepted)")
+		r.follow(r.Visitor(), a).Find("(was not accepted)")
 	}}
 }
 

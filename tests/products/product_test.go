@@ -29,7 +29,7 @@ type product struct {
 
 	// Consent takes a browser from the authorization URL to the redirect that leads back to grantd.
 	// The person may be signed in already, and may have consented before.
-	Consent func(b *browser, person, address string)
+	Consent func(b *visitor, person, address string)
 	// Enter returns what a person types into grantd's form, with a new key if the product has keys.
 	// A product has either Consent or Enter.
 	Enter func(s *site, person string) url.Values

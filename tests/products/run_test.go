@@ -110,7 +110,7 @@ func (r *run) addPerson(prefix string) string {
 }
 
 // follow makes a link for an account, lets a.Person follow it, and returns grantd's last page.
-func (r *run) follow(b *browser, a account, scopes ...string) reply {
+func (r *run) follow(b *visitor, a account, scopes ...string) reply {
 	r.T.Helper()
 	tenant, id, _ := strings.Cut(a.Name, "/")
 	link, err := r.api.CreateLink(r.T.Context(), wire.NewLink{Integration: a.Integration, Tenant: tenant, Account: id, Scopes: scopes})
@@ -136,7 +136,7 @@ func isConnected(page reply) bool {
 
 // connect connects an account in a new tenant. grantd drops it at the end of the step, so that it
 // causes no requests in later steps.
-func (r *run) connect(b *browser, integration, person string) account {
+func (r *run) connect(b *visitor, integration, person string) account {
 	r.T.Helper()
 	a := account{Name: r.unique("tenant") + "/main", Integration: integration, Person: person}
 	if page := r.follow(b, a); !isConnected(page) {
@@ -155,7 +155,7 @@ func (r *run) connect(b *browser, integration, person string) account {
 // newAccount connects a new person through a new integration.
 func (r *run) newAccount() account {
 	r.T.Helper()
-	return r.connect(r.Browser(), r.integrate(), r.addPerson("ada"))
+	return r.connect(r.Visitor(), r.integrate(), r.addPerson("ada"))
 }
 
 func (r *run) token(a account) wire.Token {
@@ -186,7 +186,7 @@ func (r *run) call(a account, request string) reply {
 		method, request, _ = strings.Cut(request, " ")
 	}
 	path, body, _ := strings.Cut(request, " ")
-	c := &http.Client{Transport: r.node.HTTP.Transport, CheckRedirect: stay}
+	c := direct(r.node.HTTP.Transport)
 	return send(r.T, c, bearer(r.node.Key), method, r.proxyURL(a)+path, body)
 }
 

@@ -138,7 +138,7 @@ func eventually(limit time.Duration, condition func() bool) bool {
 // body is nil, a string of JSON, url.Values for a form, or a value that is encoded as JSON.
 func (s *site) Try(header, method, path string, body any) reply {
 	s.T.Helper()
-	return send(s.T, &http.Client{Transport: s.transport, CheckRedirect: stay}, header, method, s.URL+path, body)
+	return send(s.T, direct(s.transport), header, method, s.URL+path, body)
 }
 
 // Call is like Try, but requires a status below 400.

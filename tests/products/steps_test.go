@@ -63,7 +63,7 @@ func knowsThePerson(r *run) {
 		return
 	}
 	// Other accounts do not show it. The product's id must at least be the same for a second credential.
-	if page := r.follow(r.Browser(), r.newAccount()); !isConnected(page) {
+	if page := r.follow(r.Visitor(), r.newAccount()); !isConnected(page) {
 		r.T.Errorf("the same person cannot reconnect: %v", page)
 	}
 }
@@ -187,10 +187,10 @@ func refusesAnotherPerson(r *run) {
 	a := r.newAccount()
 	other := a
 	other.Person = r.addPerson("bob")
-	if isConnected(r.follow(r.Browser(), other)) {
+	if isConnected(r.follow(r.Visitor(), other)) {
 		r.T.Fatal("another person has taken over the account")
 	}
-	if page := r.follow(r.Browser(), a); !isConnected(page) {
+	if page := r.follow(r.Visitor(), a); !isConnected(page) {
 		r.T.Fatalf("the same person cannot reconnect: %v", page)
 	}
 	r.expectAlive(a)
@@ -199,14 +199,14 @@ func refusesAnotherPerson(r *run) {
 // keepsTwoAccountsApart connects two tenants in one browser, and then in two, because a product may
 // keep one grant for each session.
 func keepsTwoAccountsApart(r *run) {
-	shared := r.Browser()
+	shared := r.Visitor()
 	disconnectInTurn(r, shared, shared)
 	if r.product.Consent != nil {
-		disconnectInTurn(r, r.Browser(), r.Browser())
+		disconnectInTurn(r, r.Visitor(), r.Visitor())
 	}
 }
 
-func disconnectInTurn(r *run, first, second *browser, scopes ...string) {
+func disconnectInTurn(r *run, first, second *visitor, scopes ...string) {
 	a := r.connect(first, r.integrate(scopes...), r.addPerson("ada"))
 	b := r.connect(second, a.Integration, a.Person)
 	r.disconnect(a)

@@ -60,7 +60,7 @@ func locksNoVaultRole(r *run) {
 	for range 10 {
 		r.call(a, r.product.Read).Find("(" + wire.StateNeedsReauth + ")")
 	}
-	if page := r.follow(r.Browser(), a); !isConnected(page) {
+	if page := r.follow(r.Visitor(), a); !isConnected(page) {
 		r.T.Fatalf("a new secret does not work: %v", page)
 	}
 	r.mustCall(a, r.product.Read)

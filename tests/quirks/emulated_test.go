@@ -13,6 +13,7 @@ import (
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/loader"
 	"github.com/grantd/grantd/internal/catalog/provenance"
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
@@ -181,7 +182,7 @@ func (a emulatedAccount) refreshUntilRevoked() {
 		a.checkHolder()
 	}
 	form := url.Values{"token": {*a.refreshToken.Load()}}
-	_, err := fetch(a.t.Context(), &http.Client{Transport: a.emulator}, http.MethodPost, a.row.revocationURL, form)
+	_, err := httpbrowser.New(a.emulator).Post(a.t.Context(), a.row.revocationURL, form)
 	rig.MustDo(a.t, err)
 	err = a.node.Call(a.t.Context(), http.MethodPost, emulatedPath+"/refresh", nil, nil)
 	if state := a.read().State; state != wire.StateNeedsReauth {
@@ -202,8 +203,8 @@ func (a emulatedAccount) disconnect() {
 		return fmt.Errorf("the history has no revocation: %+v", h.History)
 	})
 	form := url.Values{"grant_type": {"refresh_token"}, "refresh_token": {*a.refreshToken.Load()}, "client_id": {clientID}, "client_secret": {secret}}
-	answer, err := fetch(a.t.Context(), &http.Client{Transport: a.emulator}, http.MethodPost, a.entry.TokenURL, form)
-	if err != nil || !strings.Contains(answer, "invalid_grant") {
+	answer, err := httpbrowser.New(a.emulator).Post(a.t.Context(), a.entry.TokenURL, form)
+	if err != nil || !strings.Contains(answer.Body, "invalid_grant") {
 		a.t.Errorf("after the disconnect, its refresh token gets %s: %v", answer, err)
 	}
 }

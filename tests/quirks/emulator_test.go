@@ -4,20 +4,18 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"html"
 	"io"
 	"net/http"
-	"net/http/cookiejar"
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/netip"
 	"net/url"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
 
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/tests/support/rig"
 )
@@ -118,30 +116,18 @@ func (e *emulator) RoundTrip(r *http.Request) (*http.Response, error) {
 	return recorder.Result(), nil
 }
 
-var (
-	userForm    = regexp.MustCompile(`(?s)<form class="user-form" method="post" action="(.*?)">(.*?)</form>`)
-	hiddenInput = regexp.MustCompile(`name="(.*?)" value="(.*?)"`)
-)
-
 // consent follows a link, and chooses a person on the emulator's page.
 func (e *emulator) consent(link, person string) {
 	e.t.Helper()
-	jar, err := cookiejar.New(nil)
+	browser := httpbrowser.New(e)
+	page, err := browser.Open(e.t.Context(), link)
 	rig.MustDo(e.t, err)
-	browser := &http.Client{Jar: jar, Transport: e, Timeout: rig.StartTimeout}
-	page, err := fetch(e.t.Context(), browser, http.MethodGet, link, nil)
-	rig.MustDo(e.t, err)
-	for _, form := range userForm.FindAllStringSubmatch(page, -1) {
-		if !strings.Contains(form[2], person+"@example.com") {
-			continue
+	for _, form := range page.Forms() {
+		if strings.Contains(form.Text, person+"@example.com") {
+			_, err := browser.Submit(e.t.Context(), form, form.Values())
+			rig.MustDo(e.t, err)
+			return
 		}
-		values := url.Values{}
-		for _, input := range hiddenInput.FindAllStringSubmatch(form[2], -1) {
-			values.Set(input[1], html.UnescapeString(input[2]))
-		}
-		_, err := fetch(e.t.Context(), browser, http.MethodPost, "https://"+e.hosts[0]+form[1], values)
-		rig.MustDo(e.t, err)
-		return
 	}
-	e.t.Fatalf("the page does not offer %s: %s", person, strings.Fields(markup.ReplaceAllString(page, " ")))
+	e.t.Fatalf("the page does not offer %s: %s", person, page)
 }

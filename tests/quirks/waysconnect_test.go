@@ -4,18 +4,16 @@ import (
 	"context"
 	"fmt"
 	"html"
-	"io"
 	"maps"
 	"net/http"
-	"net/http/cookiejar"
 	"net/http/httptest"
 	"net/url"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/grantd/grantd/tests/quirks/ways"
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -76,53 +74,37 @@ func (p *player) followLink(ctx context.Context, request map[string]any) error {
 		return err
 	}
 	if err := p.stateIs(ctx, wire.StateActive); err != nil {
-		return fmt.Errorf("%w; the customer reads: %s", err, strings.Join(strings.Fields(html.UnescapeString(markup.ReplaceAllString(page, " "))), " "))
+		return fmt.Errorf("%w; the customer reads: %s", err, page.Text())
 	}
 	return nil
 }
 
 // browse opens a link, submits its form if it has one, and returns the last page.
-func (p *player) browse(ctx context.Context, link string) (string, error) {
-	jar, err := cookiejar.New(nil)
+func (p *player) browse(ctx context.Context, link string) (httpbrowser.Page, error) {
+	browser := httpbrowser.New(roundTrip(p.fromBrowser))
+	page, err := browser.Open(ctx, link)
 	if err != nil {
-		return "", err
-	}
-	browser := &http.Client{Jar: jar, Timeout: stepTimeout, Transport: roundTrip(p.fromBrowser)}
-	page, err := fetch(ctx, browser, http.MethodGet, link, nil)
-	if err == nil && p.way.Chooses != "" {
-		return p.chooseOrganisation(ctx, browser, page)
-	}
-	if err != nil || len(p.way.Enters) == 0 && !strings.Contains(page, "<form") {
 		return page, err
 	}
-	form, err := p.fillForm(page)
-	if err != nil {
-		return "", err
+	form, found := page.Form()
+	values, err := p.fillForm(form)
+	if err == nil && p.way.Chooses != "" {
+		err = p.chooseOrganisation(page, values)
 	}
-	return fetch(ctx, browser, http.MethodPost, link, form)
+	if err != nil || !found {
+		return page, err
+	}
+	return browser.Post(ctx, form.Action, values)
 }
 
-// chooseOrganisation submits the page that lists the organisations of a consent, and returns the last page.
-func (p *player) chooseOrganisation(ctx context.Context, browser *http.Client, page string) (string, error) {
-	option := regexp.MustCompile(`name="([^"]+)" value="(\d+)"[^>]*> <span><bdi>` + regexp.QuoteMeta(html.EscapeString(p.way.Chooses)) + `<`).FindStringSubmatch(page)
-	action := formAction.FindStringSubmatch(page)
-	if option == nil || action == nil {
-		return "", fmt.Errorf("the page does not offer the organisation %s", p.way.Chooses)
+// chooseOrganisation adds the way's choice to the values of the page that lists the organisations of a consent.
+func (p *player) chooseOrganisation(page httpbrowser.Page, values url.Values) error {
+	option := regexp.MustCompile(`name="([^"]+)" value="(\d+)"[^>]*> <span><bdi>` + regexp.QuoteMeta(html.EscapeString(p.way.Chooses)) + `<`).FindStringSubmatch(page.Body)
+	if option == nil {
+		return fmt.Errorf("the page does not offer the organisation %s", p.way.Chooses)
 	}
-	callback, err := url.Parse(p.lab.node.URL + "/callback")
-	if err != nil {
-		return "", err
-	}
-	target, err := callback.Parse(html.UnescapeString(action[1]))
-	if err != nil {
-		return "", err
-	}
-	form, err := p.fillForm(page)
-	if err != nil {
-		return "", err
-	}
-	form.Set(option[1], option[2])
-	return fetch(ctx, browser, http.MethodPost, target.String(), form)
+	values.Set(option[1], option[2])
+	return nil
 }
 
 // fromBrowser sends a request to the node, or else to the mock.
@@ -135,52 +117,21 @@ func (p *player) fromBrowser(r *http.Request) (*http.Response, error) {
 	return recorder.Result(), nil
 }
 
-func fetch(ctx context.Context, browser *http.Client, method, address string, form url.Values) (string, error) {
-	req, err := http.NewRequestWithContext(ctx, method, address, strings.NewReader(form.Encode()))
-	if err != nil {
-		return "", err
-	}
-	if form != nil {
-		req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	}
-	res, err := browser.Do(req)
-	if err != nil {
-		return "", err
-	}
-	defer func() { _ = res.Body.Close() }()
-	page, err := io.ReadAll(res.Body)
-	return string(page), err
-}
-
-var (
-	markup      = regexp.MustCompile(`(?s)<head>.*</head>|<[^>]*>`)
-	formField   = regexp.MustCompile(`<(input|textarea|select)\b[^>]* name="([^"]+)"[^>]*>`)
-	formAction  = regexp.MustCompile(`<form\b[^>]* action="([^"]+)"`)
-	fieldValue  = regexp.MustCompile(` value="([^"]*)"`)
-	fieldLength = regexp.MustCompile(` maxlength="(\d+)"`)
-)
-
 // fillForm returns what a browser sends after the customer has pasted the way's values.
-func (p *player) fillForm(page string) (url.Values, error) {
-	form := url.Values{}
-	for _, field := range formField.FindAllStringSubmatch(page, -1) {
-		tag, element, name := field[0], field[1], field[2]
-		form.Set(name, "")
-		if value := fieldValue.FindStringSubmatch(tag); value != nil {
-			form.Set(name, html.UnescapeString(value[1]))
-		}
+func (p *player) fillForm(shown httpbrowser.Form) (url.Values, error) {
+	form := shown.Values()
+	for _, field := range shown.Fields {
+		name := field.Name
 		typed, ok := p.way.Enters[name]
 		if !ok {
 			continue
 		}
 		typed = p.mock.Values().Fill(typed)
-		if limit := fieldLength.FindStringSubmatch(tag); limit != nil {
-			if longest, _ := strconv.Atoi(limit[1]); len(typed) > longest {
-				return nil, fmt.Errorf("the field %s takes %d characters, and the value has %d", name, longest, len(typed))
-			}
+		if field.MaxLength > 0 && len(typed) > field.MaxLength {
+			return nil, fmt.Errorf("the field %s takes %d characters, and the value has %d", name, field.MaxLength, len(typed))
 		}
 		lineBreak := "\r\n"
-		if element == "input" {
+		if field.Element == "input" {
 			lineBreak = " " // it holds one line
 		}
 		form.Set(name, strings.ReplaceAll(typed, "\n", lineBreak))

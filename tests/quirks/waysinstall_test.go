@@ -3,14 +3,12 @@ package quirks
 import (
 	"context"
 	"fmt"
-	"io"
 	"maps"
 	"net/http"
-	"net/http/cookiejar"
-	"net/http/httptest"
 	"net/url"
 	"strings"
 
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -19,25 +17,18 @@ const application = "https://app.example.com"
 
 // claimInstall starts an install at the provider, and claims it with a link.
 func (p *player) claimInstall(ctx context.Context, request map[string]any) error {
-	jar, err := cookiejar.New(nil)
-	if err != nil {
-		return err
-	}
-	browser := &http.Client{Jar: jar, Timeout: stepTimeout, Transport: roundTrip(func(r *http.Request) (*http.Response, error) {
-		if !strings.HasPrefix(r.URL.String(), application+"/") {
-			return p.fromBrowser(r)
-		}
-		recorder := httptest.NewRecorder()
-		_, _ = io.WriteString(recorder, r.URL.RawQuery)
-		return recorder.Result(), nil
-	})}
+	browser := httpbrowser.New(roundTrip(p.fromBrowser))
+	browser.StopAt = func(_, to *url.URL) bool { return strings.HasPrefix(to.String(), application+"/") }
 	// received returns a parameter with which the browser arrives at the application.
 	received := func(name, method, address string, form url.Values) (string, error) {
-		page, err := fetch(ctx, browser, method, address, form)
-		if query, _ := url.ParseQuery(page); err != nil || query.Has(name) {
-			return query.Get(name), err
+		page, err := browser.Send(ctx, method, address, form)
+		if err != nil {
+			return "", err
 		}
-		return "", fmt.Errorf("the application gets no %s; the customer reads: %s", name, strings.Join(strings.Fields(markup.ReplaceAllString(page, " ")), " "))
+		if page.Redirect == nil || !page.Redirect.Query().Has(name) {
+			return "", fmt.Errorf("the application gets no %s at %v; the customer reads: %s", name, page.Redirect, page.Text())
+		}
+		return page.Redirect.Query().Get(name), nil
 	}
 	id, err := received("install", http.MethodGet, p.mock.StartInstall(), nil)
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
 	"github.com/grantd/grantd/tests/support/process"
 )
 
@@ -60,11 +60,11 @@ func (e example) command(t *testing.T, args ...string) string {
 // exampleInABrowser takes the steps of docs/start/tutorial.md with an example application.
 func exampleInABrowser(t *testing.T, app *exec.Cmd) {
 	t.Helper()
-	chromium := browser.Find(t)
+	browser := chromium.Find(t)
 	e := startExample(t, app)
 	var seen []string
-	chromium.Run(t, "example.mjs", map[string]string{
-		"executable": chromium.Executable, "app": e.app, "provider": e.provider, "grantd": e.grantd, "key": e.key,
+	browser.Run(t, "example.mjs", map[string]string{
+		"executable": browser.Executable, "app": e.app, "provider": e.provider, "grantd": e.grantd, "key": e.key,
 	}, &seen)
 	want := []string{"Not connected", "Syncing", "Paused", "Please reconnect acme/crm", "Syncing", "forged webhook: 401"}
 	if !slices.Equal(seen, want) {

@@ -9,13 +9,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
 )
 
 // TestAnInstallInABrowser takes the steps of docs/start/marketplace.md, while another customer tries to get the install.
 func TestAnInstallInABrowser(t *testing.T) {
 	t.Parallel()
-	chromium := browser.Find(t)
+	browser := chromium.Find(t)
 	e := startExample(t, node(t, tsExample, "--import", "tsx", "main.ts"))
 	e.command(t, "integrations", "put", "demo", "--install-return-url", e.app+"/installed", "--on-transfer", "refuse", "--set", `marketplace_starts=["redirect"]`)
 	marketplace := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
@@ -27,8 +27,8 @@ func TestAnInstallInABrowser(t *testing.T) {
 		Pages  map[string]string
 		Faults []string
 	}
-	chromium.Run(t, "marketplace.mjs", map[string]string{
-		"executable": chromium.Executable, "app": e.app,
+	browser.Run(t, "marketplace.mjs", map[string]string{
+		"executable": browser.Executable, "app": e.app,
 		"marketplace": strings.Replace(marketplace.URL, "127.0.0.1", "localhost", 1), // another site, as cookies see it
 		"pictures":    cmp.Or(os.Getenv("GRANTD_ALL_PICTURES"), t.TempDir()),
 	}, &saw)

@@ -4,9 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
-	"net/http/cookiejar"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,6 +14,7 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/tests/released"
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/wire"
 )
@@ -188,25 +187,17 @@ func (w *world) follow(link wire.Secret, last bool) {
 	if w.err != nil {
 		return
 	}
-	jar, err := cookiejar.New(nil)
-	if err != nil {
-		w.err = err
-		return
-	}
-	browser := &http.Client{Jar: jar, Timeout: time.Minute}
+	browser := httpbrowser.New(nil)
 	if !last {
-		browser.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+		browser.StopAt = httpbrowser.AnyRedirect
 	}
-	res, err := browser.Get(link.Reveal())
+	page, err := browser.Open(w.ctx, link.Reveal())
 	if err != nil {
 		w.err = err
 		return
 	}
-	defer res.Body.Close()
-	page, err := io.ReadAll(res.Body)
-	w.note(err)
-	if last && !strings.Contains(string(page), "is connected") || !last && res.StatusCode != http.StatusSeeOther {
-		w.note(fmt.Errorf("the link was answered %d: %s", res.StatusCode, page))
+	if last && !strings.Contains(page.Body, "is connected") || !last && page.Status != http.StatusSeeOther {
+		w.note(fmt.Errorf("the link was answered %d: %s", page.Status, page.Body))
 	}
 }
 

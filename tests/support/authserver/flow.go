@@ -35,12 +35,7 @@ func (a *App) Code(ctx context.Context) (Code, error) {
 		"code_challenge_method": {"S256"},
 	}
 	maps.Copy(params, a.AuthParams)
-	b, err := newBrowser(a.SignIn)
-	if err != nil {
-		return Code{}, err
-	}
-	defer b.close()
-	back, err := b.visit(ctx, a.Metadata.Authorization+"?"+params.Encode(), a.RedirectURI)
+	back, err := person{typed: a.SignIn}.visit(ctx, a.Metadata.Authorization+"?"+params.Encode(), a.RedirectURI)
 	if err != nil {
 		return Code{}, fmt.Errorf("authorize %s: %w", a.ClientID, err)
 	}

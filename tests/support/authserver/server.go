@@ -187,12 +187,7 @@ const (
 // Consent lets a person go through the server's pages from an address until the browser
 // is redirected to goal. It returns that address without requesting it.
 func (s *Server) Consent(ctx context.Context, from, goal string) (*url.URL, error) {
-	b, err := newBrowser(s.App(None).SignIn)
-	if err != nil {
-		return nil, err
-	}
-	defer b.close()
-	return b.visit(ctx, from, goal)
+	return person{typed: s.App(None).SignIn}.visit(ctx, from, goal)
 }
 
 // EnterCode lets a person type the code of a device authorization (RFC 8628) at its
@@ -200,13 +195,8 @@ func (s *Server) Consent(ctx context.Context, from, goal string) (*url.URL, erro
 func (s *Server) EnterCode(ctx context.Context, address, code string, consent bool) error {
 	typed := s.App(None).SignIn
 	typed["user_code"] = code
-	b, err := newBrowser(typed)
-	if err != nil {
-		return err
-	}
-	defer b.close()
-	b.aborts = !consent
-	if _, err = b.visit(ctx, address, "http://nowhere.invalid/"); errors.Is(err, errNoForm) {
+	_, err := person{typed: typed, aborts: !consent}.visit(ctx, address, "http://nowhere.invalid/")
+	if errors.Is(err, errNoForm) {
 		return nil // the last page has no redirect
 	}
 	return err

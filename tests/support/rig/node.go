@@ -24,7 +24,7 @@ import (
 // dependOnScripts makes cached results depend on what the programs beside grantd read.
 var dependOnScripts = sync.OnceValue(func() error {
 	return errors.Join(process.DependsOnSources("../..", "./scripts/localcluster"),
-		process.DependsOn("../support/browser", "../mcp", "../../client/js", "../../client/examples", "../../scripts/cluster", "../../scripts/certs"))
+		process.DependsOn("../support/chromium", "../mcp", "../../client/js", "../../client/examples", "../../scripts/cluster", "../../scripts/certs"))
 })
 
 // GrantdBinary returns the build of grantd that all suites share.

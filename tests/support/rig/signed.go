@@ -15,7 +15,7 @@ import (
 	"github.com/grantd/grantd/internal/oauth"
 	"github.com/grantd/grantd/internal/outgoing"
 	"github.com/grantd/grantd/tests/support/authserver"
-	"github.com/grantd/grantd/tests/support/browser"
+	"github.com/grantd/grantd/tests/support/chromium"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -77,7 +77,7 @@ func WantClass(t *testing.T, class model.Class, do func() error) {
 type SignedAccount struct {
 	*Node
 	Server   SignedClient
-	Chromium browser.Browser
+	Chromium chromium.Browser
 	ClientID string
 	Returns  []string // the integration's return_origins
 }

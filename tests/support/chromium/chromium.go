@@ -1,9 +1,9 @@
-// Package browser runs the scripts in its folder in a real browser without a display.
-// They use pages as people do.
+// Package chromium runs the scripts in its folder in Chromium, without a display. They use pages as
+// people do. A test that needs neither JavaScript nor layout uses package httpbrowser, which needs only Go.
 //
 // A script and its browser end in bounded time. If a script fails, its output is shown.
 // Each script describes what it does and prints.
-package browser
+package chromium
 
 import (
 	"testing"
@@ -12,7 +12,7 @@ import (
 )
 
 // scripts is the folder of this package, relative to that of any suite.
-const scripts = "../support/browser"
+const scripts = "../support/chromium"
 
 // Browser is a browser and the scripts that control it.
 type Browser struct {
@@ -41,7 +41,7 @@ func (b Browser) Run(t testing.TB, script string, in, out any) {
 	t.Helper()
 	log, err := process.RunScript(t, scripts, script, in, out)
 	if err != nil {
-		t.Fatalf("browser/%v", err)
+		t.Fatalf("chromium/%v", err)
 	}
-	t.Logf("browser/%s:\n%s", script, log)
+	t.Logf("chromium/%s:\n%s", script, log)
 }
