@@ -22,7 +22,7 @@
 //	strategy.go   the strategies
 //	workers.go    those whose processes are in package worker
 //	stores.go     their databases
-//	nodes.go      grantd
+//	nodes.go      grantd, which package launch runs
 //	others.go     any other token manager: a URL or a command
 //	provider.go   the provider
 //	report.go     the results, and their table

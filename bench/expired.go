@@ -74,8 +74,8 @@ func (m *nodeManager) addResting(ctx context.Context, grants []worker.Grant) err
 		},
 	}
 	for _, n := range m.nodes {
-		config.Stores = append(config.Stores, m.env.path(n.name, "store"))
-		n.environ = append(n.environ, restSetting)
+		config.Stores = append(config.Stores, m.env.path(n.Name, "store"))
+		n.Env = append(n.Env, restSetting)
 	}
 	if _, err := fill.Run(ctx, config); err != nil {
 		return err

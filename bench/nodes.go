@@ -8,18 +8,14 @@ import (
 	"errors"
 	"fmt"
 	"iter"
-	"net/http"
 	"os"
 	"os/exec"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/grantd/grantd/bench/program"
-	"github.com/grantd/grantd/bench/service"
+	"github.com/grantd/grantd/bench/launch"
 	"github.com/grantd/grantd/bench/worker"
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/wire"
@@ -46,10 +42,9 @@ type nodeManager struct {
 
 // nodeProcess is a node.
 type nodeProcess struct {
-	env        *environment
-	name, addr string
-	environ    []string
-	running    *program.Process
+	*launch.Node
+	env  *environment
+	addr string
 }
 
 // nodes starts a node, or a cluster of them.
@@ -90,7 +85,7 @@ func isBalanced(c wire.Cluster, nodes int) bool {
 
 func startNodes(ctx context.Context, e *environment, count int) (*nodeManager, error) {
 	m := &nodeManager{env: e, key: wire.Secret(rand.Text()), names: make(map[string]string)}
-	err := os.WriteFile(e.path("admin.key"), []byte(m.key.Reveal()), 0o600)
+	err := launch.WriteAdminKey(e.path(), m.key)
 	if err == nil {
 		err = m.configure(ctx, count)
 	}
@@ -117,41 +112,21 @@ func (m *nodeManager) start(ctx context.Context) error {
 
 // configure makes the certificates and the environment of each node.
 func (m *nodeManager) configure(ctx context.Context, count int) error {
-	var names, join []string
-	for i := range count {
-		names = append(names, "n"+strconv.Itoa(i+1))
-	}
+	names := launch.Names(count)
 	if count > 1 {
-		certs := exec.CommandContext(ctx, m.env.program, slices.Concat([]string{"certs", "node", "--dir", m.env.path("certs")}, names)...)
-		if out, err := certs.CombinedOutput(); err != nil {
-			return fmt.Errorf("bench: certificates: %w\n%s", err, out)
+		if err := launch.Certs(ctx, m.env.program, m.env.path("certs"), "node", names...); err != nil {
+			return fmt.Errorf("bench: %w", err)
 		}
 	}
-	for _, name := range names {
-		addrs := [3]string{}
-		for i := range addrs {
-			var err error
-			if addrs[i], err = service.FreeAddr(); err != nil {
-				return err
-			}
-		}
-		n := &nodeProcess{env: m.env, name: name, addr: addrs[0], environ: []string{
-			"GRANTD_NODE_NAME=" + name, "GRANTD_NODE_DATA_DIR=" + m.env.path(name), "GRANTD_HTTP_LISTEN=" + addrs[0], "GRANTD_LOG_FORMAT=json",
-			"GRANTD_OUTGOING_ALLOW=127.0.0.1/32", "GRANTD_SEAL_KEK=file://" + m.env.path("kek.json"), "GRANTD_AUTH_ADMIN_KEY_FILE=" + m.env.path("admin.key"),
-		}}
-		n.environ = append(n.environ, callTimeoutFor(m.env.importWindow)...)
-		if count > 1 {
-			n.environ = append(n.environ, "GRANTD_CLUSTER_GOSSIP="+addrs[1], "GRANTD_CLUSTER_RPC="+addrs[2], "GRANTD_CLUSTER_BOOTSTRAP_EXPECT="+strconv.Itoa(count),
-				"GRANTD_CLUSTER_GOSSIP_KEY="+m.env.path("certs", "gossip.key"), "GRANTD_CLUSTER_TLS_CA="+m.env.path("certs", "ca.pem"),
-				"GRANTD_CLUSTER_TLS_CERT="+m.env.path("certs", name+".pem"), "GRANTD_CLUSTER_TLS_KEY="+m.env.path("certs", name+"-key.pem"))
-			join = append(join, addrs[1])
-		}
-		m.nodes = append(m.nodes, n)
+	addrs, err := launch.AtFreePorts(count)
+	if err != nil {
+		return err
 	}
-	if count > 1 {
-		for _, n := range m.nodes {
-			n.environ = append(n.environ, "GRANTD_CLUSTER_JOIN="+strings.Join(join, ","))
-		}
+	for _, c := range launch.NewConfigs(m.env.path(), names, addrs) {
+		c.Alone = count == 1
+		c.Settings = map[string]any{"log.format": "json", "outgoing.allow": []string{"127.0.0.1/32"}}
+		node := &launch.Node{Name: c.Name, Binary: m.env.program, Env: append(c.Environ(), callTimeoutFor(m.env.importWindow)...)}
+		m.nodes = append(m.nodes, &nodeProcess{Node: node, env: m.env, addr: c.Listen})
 	}
 	return nil
 }
@@ -171,32 +146,23 @@ func callTimeoutFor(hold time.Duration) []string {
 }
 
 // start implements process.
-func (n *nodeProcess) start(ctx context.Context) (err error) {
-	cmd := exec.Command(n.env.program, "serve")
-	cmd.Env = append(slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "GRANTD_") }), n.environ...)
+func (n *nodeProcess) start(ctx context.Context) error {
+	cmd := exec.Command(n.Binary, "serve")
+	cmd.Env = append(launch.CleanEnviron(), n.Env...)
 	ctx, cancel := context.WithTimeout(ctx, readyTimeout)
 	defer cancel()
-	if n.running, err = program.Start(ctx, cmd, program.ServingAddr); err != nil {
-		return fmt.Errorf("bench: %s: %w", n.name, err)
+	if err := n.Start(ctx, cmd); err != nil {
+		return fmt.Errorf("bench: %w", err)
 	}
-	n.env.meter.add(n.running)
-	for !n.ready(ctx) {
-		select {
-		case <-time.After(again):
-		case <-ctx.Done():
-			return fmt.Errorf("bench: %s does not get ready: %w\n%s", n.name, ctx.Err(), n.running.Output())
-		}
+	n.env.meter.add(n.Process())
+	if err := n.AwaitReady(ctx); err != nil {
+		return fmt.Errorf("bench: %w", err)
 	}
 	return nil
 }
 
 // kill implements process.
-func (n *nodeProcess) kill() { _ = n.running.Stop(os.Kill) } // the error says that it was killed
-
-func (n *nodeProcess) ready(ctx context.Context) bool {
-	_, err := fetch(ctx, http.MethodGet, "http://"+n.addr+"/readyz", nil)
-	return err == nil
-}
+func (n *nodeProcess) kill() { _ = n.Kill() }
 
 // register makes the integration, with what is known of the provider.
 func (m *nodeManager) register(ctx context.Context) (err error) {
@@ -285,7 +251,7 @@ func (m *nodeManager) refresher(ctx context.Context, _ int, account string) (pro
 		return nil, err
 	}
 	for _, n := range m.nodes {
-		if len(h.History) > 0 && h.History[0].Node == n.name {
+		if len(h.History) > 0 && h.History[0].Node == n.Name {
 			return n, nil
 		}
 	}
@@ -293,14 +259,10 @@ func (m *nodeManager) refresher(ctx context.Context, _ int, account string) (pro
 }
 
 func (m *nodeManager) end() error {
-	var all errgroup.Group
+	var all launch.Cluster
 	for _, n := range m.nodes {
-		if n.running != nil {
-			all.Go(func() error {
-				_ = n.running.Stop(os.Interrupt) // it may have been killed
-				return nil
-			})
-		}
+		all = append(all, n.Node)
 	}
-	return all.Wait()
+	_ = all.Stop(os.Interrupt) // some may have been killed
+	return nil
 }

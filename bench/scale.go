@@ -162,9 +162,9 @@ func (r *ScaleReport) fill(ctx context.Context, c ScaleConfig, m *nodeManager) e
 		},
 	}
 	for _, n := range m.nodes {
-		what.Stores = append(what.Stores, m.env.path(n.name, "store"))
+		what.Stores = append(what.Stores, m.env.path(n.Name, "store"))
 		if c.UnusedPercent > 0 {
-			n.environ = append(n.environ, restSetting)
+			n.Env = append(n.Env, restSetting)
 		}
 	}
 	filled := make(chan error, 1)

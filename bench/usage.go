@@ -53,13 +53,13 @@ func (m *nodeManager) usage(ctx context.Context) (usage, error) {
 	for _, n := range m.nodes {
 		text, err := fetch(ctx, http.MethodGet, "http://"+n.addr+"/metrics", nil)
 		if err != nil {
-			return nil, fmt.Errorf("%w; the log of %s ends:\n%s", err, n.name, n.running.Output())
+			return nil, fmt.Errorf("%w; the log of %s ends:\n%s", err, n.Name, n.Process().Output())
 		}
 		for line := range strings.Lines(string(text)) {
 			name, value, _ := strings.Cut(strings.TrimSpace(line), " ")
 			add(name, value)
 		}
-		add(writtenBytes, procField(strconv.Itoa(n.running.PID())+"/io", "write_bytes"))
+		add(writtenBytes, procField(strconv.Itoa(n.Process().PID())+"/io", "write_bytes"))
 	}
 	return sums, nil
 }

@@ -11,7 +11,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	for env, run := range map[string]func(string) error{idleEnv: runIdleNode, clusterEnv: runClusterNode, overloadEnv: runOverloadNode} {
+	for env, run := range map[string]func(string) error{idleEnv: runIdleNode, overloadEnv: runOverloadNode} {
 		if arg := os.Getenv(env); arg != "" {
 			if err := run(arg); err != nil {
 				fmt.Fprintln(os.Stderr, err)

@@ -11,11 +11,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
-	"strings"
 	"syscall"
-	"time"
 
+	"github.com/grantd/grantd/bench/launch"
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/envelope"
 	"github.com/grantd/grantd/wire"
@@ -54,8 +52,11 @@ func newMember(number int) *member {
 	}
 }
 
-func (m *member) gossip() string { return m.Host + ":7946" }
-func (m *member) rpc() string    { return m.Host + ":7947" }
+func (m *member) addresses() launch.Addresses {
+	at := launch.AtHost(m.Host)
+	at.Listen = m.HTTP
+	return at
+}
 
 func (c *cluster) path(parts ...string) string {
 	return filepath.Join(append([]string{c.dir}, parts...)...)
@@ -115,7 +116,7 @@ func (c *cluster) up(ctx context.Context, size int) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, upTimeout)
 	defer cancel()
-	if err := errors.Join(c.secrets(), c.certificates(ctx, c.Nodes), c.save()); err != nil {
+	if err := errors.Join(c.secrets(), c.certificates(ctx, launch.Names(size)...), c.save()); err != nil {
 		return err
 	}
 	pid, err := c.spawn("demo", c.path("localcluster"), "demo", demoAddr())
@@ -150,7 +151,8 @@ func (c *cluster) up(ctx context.Context, size int) error {
 // another cluster would answer in its place.
 func canListen(nodes []*member) error {
 	for _, n := range nodes {
-		for _, addr := range []string{n.HTTP, n.gossip(), n.rpc()} {
+		at := n.addresses()
+		for _, addr := range []string{at.Listen, at.Gossip, at.RPC} {
 			if err := free(addr); err != nil {
 				return fmt.Errorf("%s has no address: %w; end what listens there, such as another cluster of scripts/cluster", n.Name, err)
 			}
@@ -189,7 +191,12 @@ func (c *cluster) secrets() error {
 	if _, err := envelope.OpenKEK("file://"+c.path("kek.json"), true); err != nil {
 		return err
 	}
-	return os.WriteFile(c.path("admin.key"), []byte(key+"\n"), 0o600)
+	return launch.WriteAdminKey(c.dir, wire.Secret(key))
+}
+
+// certificates issues those of nodes. The first call also creates the authority and the gossip key.
+func (c *cluster) certificates(ctx context.Context, names ...string) error {
+	return launch.Certs(ctx, c.path("grantd"), c.path("certs"), "node", names...)
 }
 
 // launch starts a node's process.
@@ -205,30 +212,17 @@ func (c *cluster) launch(n *member, expect int) error {
 	return c.save()
 }
 
-// config returns the configuration of a node. It lists all nodes as peers, because a
-// node ignores its own address.
+// config returns the configuration file of a node, which joins all others.
 func (c *cluster) config(n *member, expect int) string {
-	var join []string
+	config := launch.NewConfig(c.dir, n.Name, n.addresses())
+	config.Expect = expect
+	config.Settings = map[string]any{"http.public_url": "http://" + n.HTTP, "outgoing.allow": []string{demoAddr()}}
 	for _, m := range c.Nodes {
 		if m != n {
-			join = append(join, m.gossip())
+			config.Join = append(config.Join, m.addresses().Gossip)
 		}
 	}
-	return fmt.Sprintf(`node: {name: %s, data_dir: %q}
-http: {listen: %q, public_url: %q}
-cluster:
-  gossip: %q
-  rpc: %q
-  join: [%s]
-  bootstrap_expect: %d
-  gossip_key: %q
-  tls: {ca: %q, cert: %q, key: %q}
-seal: {kek: %q}
-auth: {admin_key_file: %q}
-outgoing: {allow: [%q]}
-`, n.Name, c.path(n.Name), n.HTTP, "http://"+n.HTTP, n.gossip(), n.rpc(), strings.Join(join, ", "), expect,
-		c.path("certs", "gossip.key"), c.path("certs", "ca.pem"), c.path("certs", n.Name+".pem"), c.path("certs", n.Name+"-key.pem"),
-		"file://"+c.path("kek.json"), c.path("admin.key"), demoAddr())
+	return config.YAML()
 }
 
 // spawn starts a program that outlives this one, its output in a log.
@@ -240,9 +234,7 @@ func (c *cluster) spawn(name, program string, args ...string) (pid int, err erro
 	defer func() { err = errors.Join(err, log.Close()) }()
 	cmd := exec.Command(program, args...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = c.dir, log, log
-	// Its configuration is a file: variables that are meant for this program, or
-	// for the command line, would override it.
-	cmd.Env = slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "GRANTD_") })
+	cmd.Env = launch.CleanEnviron()
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
 	if err := cmd.Start(); err != nil {
 		return 0, err
@@ -253,34 +245,11 @@ func (c *cluster) spawn(name, program string, args ...string) (pid int, err erro
 
 // client speaks to a node as its administrator.
 func (c *cluster) client(n *member) (*client.Client, error) {
-	key, err := os.ReadFile(c.path("admin.key"))
+	key, err := launch.ReadAdminKey(c.dir)
 	if err != nil {
 		return nil, err
 	}
-	return client.New("http://"+n.HTTP, wire.Secret(strings.TrimSpace(string(key))), client.Options{})
-}
-
-// errEnded: the process that is waited for has ended.
-var errEnded = errors.New("its process has ended")
-
-// until calls fn again and again until it succeeds, its process has ended, or
-// ctx ends.
-func until(ctx context.Context, what string, fn func() error) error {
-	t := time.NewTicker(100 * time.Millisecond)
-	defer t.Stop()
-	for {
-		err := fn()
-		if err == nil {
-			return nil
-		}
-		if errors.Is(err, errEnded) || ctx.Err() != nil {
-			return fmt.Errorf("%s: %w", what, err)
-		}
-		select {
-		case <-t.C:
-		case <-ctx.Done():
-		}
-	}
+	return client.New("http://"+n.HTTP, key, client.Options{})
 }
 
 // add starts one node more, which joins the others.
@@ -294,7 +263,7 @@ func (c *cluster) add(ctx context.Context) error {
 	}
 	c.Nodes = append(c.Nodes, n)
 	expect := len(c.Nodes) // it cannot found a cluster of its own
-	if err := c.certificates(ctx, []*member{n}); err != nil {
+	if err := c.certificates(ctx, n.Name); err != nil {
 		return err
 	}
 	if err := c.launch(n, expect); err != nil {

@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"net"
 	"os"
@@ -13,6 +12,7 @@ import (
 
 	"go.uber.org/goleak"
 
+	"github.com/grantd/grantd/bench/launch"
 	"github.com/grantd/grantd/internal/config"
 	"github.com/grantd/grantd/wire"
 )
@@ -170,7 +170,7 @@ func TestAnotherProviderIsNotTakenForTheClustersOwn(t *testing.T) {
 	if err := c.up(t.Context(), 1); err == nil || !strings.Contains(err.Error(), addr) || c.Demo != 0 {
 		t.Errorf("the address is taken: %v", err)
 	}
-	if err := c.awaitDemo(t.Context()); !errors.Is(err, errEnded) || !strings.Contains(err.Error(), addr) {
+	if err := c.awaitDemo(t.Context()); !errors.Is(err, launch.ErrExited) || !strings.Contains(err.Error(), addr) {
 		t.Errorf("the cluster's own does not run: %v", err)
 	}
 }
@@ -190,13 +190,8 @@ func TestAnAddressThatIsInUseIsNamed(t *testing.T) {
 
 func TestWaitingEndsWithTheProcess(t *testing.T) {
 	c, _ := newCluster(t, 1)
-	if err := c.await(t.Context(), c.Nodes[0]); !errors.Is(err, errEnded) {
+	if err := c.await(t.Context(), c.Nodes[0]); !errors.Is(err, launch.ErrExited) {
 		t.Errorf("a node that does not run: %v", err)
-	}
-	ctx, cancel := context.WithCancel(t.Context())
-	err := until(ctx, "it", func() error { cancel(); return errors.New("not yet") })
-	if err == nil || err.Error() != "it: not yet" {
-		t.Errorf("given up: %v", err)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"net"
 	"os"
 
+	"github.com/grantd/grantd/bench/launch"
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/wire"
 )
@@ -67,7 +68,7 @@ func (c *cluster) register(ctx context.Context) error {
 	} {
 		n.Settings[name] = wire.AppendString(nil, value)
 	}
-	return until(ctx, "the demo integration cannot be made", func() error {
+	return launch.Until(ctx, "the demo integration cannot be made", func() error {
 		_, err := api.PutIntegration(ctx, "demo", n)
 		return err
 	})

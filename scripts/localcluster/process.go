@@ -9,6 +9,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/grantd/grantd/bench/launch"
 )
 
 // ours reports whether a process of that number runs the program that we built:
@@ -47,7 +49,7 @@ func (c *cluster) end(ctx context.Context, n *member, s syscall.Signal) error {
 	if err := n.signal(s); err != nil {
 		return err
 	}
-	return until(ctx, n.Name+" does not end", func() error {
+	return launch.Until(ctx, n.Name+" does not end", func() error {
 		if c.runs(n) {
 			return errors.New("it still runs")
 		}
@@ -75,24 +77,5 @@ func (c *cluster) await(ctx context.Context, n *member) error {
 func (c *cluster) answers(ctx context.Context, what, url string, runs func() bool) error {
 	probe := &http.Client{Timeout: time.Second}
 	defer probe.CloseIdleConnections()
-	return until(ctx, what, func() error {
-		if !runs() {
-			return errEnded
-		}
-		req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
-		if err != nil {
-			return err
-		}
-		resp, err := probe.Do(req)
-		if err != nil {
-			return err
-		}
-		if err := resp.Body.Close(); err != nil {
-			return err
-		}
-		if resp.StatusCode != http.StatusOK {
-			return fmt.Errorf("%s answers %s", req.URL.Path, resp.Status)
-		}
-		return nil
-	})
+	return launch.AwaitOK(ctx, what, probe, url, runs)
 }

@@ -60,14 +60,14 @@ func sicknesses() []sickness {
 		}},
 		{"no_provider", "cannot connect to the provider", wire.UnfitProviders, false, func(_ context.Context, c *cluster, n *node) error {
 			address, err := url.Parse(c.provider.url)
-			return errors.Join(err, c.net.blockProvider(n.name, address.Port()))
+			return errors.Join(err, c.net.blockProvider(n.Name, address.Port()))
 		}},
 		{"cut_from_one", "and one other node cannot reach each other", wire.UnfitPeers, false, func(_ context.Context, c *cluster, n *node) error {
-			return errors.Join(c.net.drop(n.name, "n1"), c.net.drop("n1", n.name))
+			return errors.Join(c.net.drop(n.Name, "n1"), c.net.drop("n1", n.Name))
 		}},
 		{"clock", "has a clock that is five minutes behind", wire.UnfitClock, false, tell("clock", "-5m")},
 		{"drained", "is drained", wire.UnfitDrained, false, func(ctx context.Context, c *cluster, n *node) error {
-			return c.nodes[0].Client(c.admin).DrainNode(ctx, n.name)
+			return c.nodes[0].Client(c.admin).DrainNode(ctx, n.Name)
 		}},
 	}
 }
@@ -123,12 +123,12 @@ func checkSetAside(t *testing.T, c *cluster, victim *node, cause string) {
 	seen, err := victim.Client(c.admin).Cluster(t.Context()) // Another node answers.
 	must(t, err)
 	for _, n := range seen.Nodes {
-		if isVictim := n.ID == victim.name; n.SetAside != isVictim || isVictim && (n.Unfit != cause || n.ShardsOwned > 0) {
-			t.Errorf("%+v, although only %s is unfit (%s)", n, victim.name, cause)
+		if isVictim := n.ID == victim.Name; n.SetAside != isVictim || isVictim && (n.Unfit != cause || n.ShardsOwned > 0) {
+			t.Errorf("%+v, although only %s is unfit (%s)", n, victim.Name, cause)
 		}
 	}
 	if victim.Ready(t.Context()) == nil {
-		t.Errorf("%s is ready", victim.name)
+		t.Errorf("%s is ready", victim.Name)
 	}
 }
 

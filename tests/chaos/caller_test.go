@@ -82,7 +82,7 @@ func (l *load) either(ctx context.Context, rng *rand.Rand, fn func(ctx context.C
 		if err == nil || errors.As(err, new(witness.Broken)) || isFinal(client.CodeOf(err)) {
 			return err
 		}
-		errs = append(errs, fmt.Errorf("%s: %w", l.nodes[i].name, err))
+		errs = append(errs, fmt.Errorf("%s: %w", l.nodes[i].Name, err))
 	}
 	return errors.Join(errs...)
 }

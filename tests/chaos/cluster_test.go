@@ -3,19 +3,16 @@ package chaos
 import (
 	"context"
 	"crypto/rand"
-	"encoding/base64"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"strings"
-	"sync"
+	"slices"
 	"syscall"
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/bench/launch"
 	"github.com/grantd/grantd/envelope"
 	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/wire"
@@ -33,44 +30,35 @@ const (
 
 func nodeNames() []string { return []string{"n1", "n2", "n3"} }
 
-// configuration has times for a provider whose tokens live for seconds instead of an hour.
+// nodeSettings has times for a provider whose tokens live for seconds instead of an hour.
 // One relation must stay: when a token is due for a refresh, it still lives longer than a
 // node takes to come back.
-const configuration = `
-node: {name: %[1]s, data_dir: %[2]q}
-http: {listen: "%[3]s:8420", shutdown_timeout: 10s}
-cluster:
-  gossip: "%[3]s:7946"
-  rpc: "%[3]s:7947"
-  join: [%[4]s]
-  bootstrap_expect: 3
-  shards: %[5]d
-  gossip_key: %[6]q
-  tls: {ca: %[7]q, cert: %[8]q, key: %[9]q}
-seal: {kek: %[10]q}
-auth: {admin_key_file: %[11]q}
-outgoing: {allow: ["%[12]s"]}
-log: {format: json}
-refresh:
-  margin_min: 7s
-  margin_max: 9s
-  short_lifetime: 20s
-  call_timeout: 1s
-  commit_timeout: 2s
-  backoff_min: 50ms
-  backoff_max: 500ms
-  uncertain_hold: 20s
-  passivate_after: 5s
-`
+func nodeSettings(providerHost string) map[string]any {
+	return map[string]any{
+		"http.shutdown_timeout":   "10s",
+		"log.format":              "json",
+		"outgoing.allow":          []string{providerHost},
+		"refresh.margin_min":      "7s",
+		"refresh.margin_max":      "9s",
+		"refresh.short_lifetime":  "20s",
+		"refresh.call_timeout":    "1s",
+		"refresh.commit_timeout":  "2s",
+		"refresh.backoff_min":     "50ms",
+		"refresh.backoff_max":     "500ms",
+		"refresh.uncertain_hold":  "20s",
+		"refresh.passivate_after": "5s",
+	}
+}
 
 // cluster is three nodes and what they share.
 type cluster struct {
-	dir      string
-	net      *network
-	nodes    []*node
-	provider *provider
-	admin    wire.Secret
-	callers  wire.Secret // API key of the callers
+	dir       string
+	net       *network
+	nodes     []*node
+	processes launch.Cluster // of those nodes
+	provider  *provider
+	admin     wire.Secret
+	callers   wire.Secret // API key of the callers
 }
 
 // newCluster creates and starts a cluster. With smallDisks, each node has its own small
@@ -78,53 +66,32 @@ type cluster struct {
 func newCluster(t *testing.T, seed uint64, smallDisks bool) *cluster {
 	t.Helper()
 	w := newNetwork(t, nodeNames()) // first, because it may skip the test
-	c := &cluster{dir: t.TempDir(), net: w}
+	c := &cluster{dir: t.TempDir(), net: w, admin: wire.Secret("grantd_" + rand.Text())}
 	c.provider = newProvider(t, w, c.dir, seed)
-	c.secrets(t)
+	_, err := envelope.OpenKEK("file://"+filepath.Join(c.dir, "kek.json"), true)
+	must(t, err)
+	must(t, launch.WriteAdminKey(c.dir, c.admin))
+	must(t, launch.Certs(t.Context(), process.GrantdBinary(t), filepath.Join(c.dir, "certs"), "node", w.nodes...))
+	var addrs []launch.Addresses
 	for _, name := range w.nodes {
-		n := &node{Grantd: process.NewGrantd(t, name, process.FollowEveryReport, "SSL_CERT_FILE="+c.provider.ca), name: name, space: w.space(name), addr: w.addr(name)}
-		must(t, os.MkdirAll(n.control(""), 0o700))
-		if smallDisks {
-			mountSmall(t, n.dataDir(), w.space(name))
-		}
-		n.Configure(c.configuration(n))
-		c.nodes = append(c.nodes, n)
+		addrs = append(addrs, launch.AtHost(w.addr(name)))
 	}
-	must(t, c.start(t.Context(), c.nodes...))
+	for i, config := range launch.NewConfigs(c.dir, w.nodes, addrs) {
+		n := newNode(t, w, config.Name, process.FollowEveryReport, "SSL_CERT_FILE="+c.provider.ca)
+		if smallDisks {
+			mountSmall(t, n.dataDir(), w.space(n.Name))
+		}
+		config.DataDir = n.dataDir()
+		config.Join = slices.Delete(config.Join, i, i+1)
+		config.Shards = shards
+		config.Settings = nodeSettings(w.host())
+		must(t, n.Apply(config))
+		c.nodes = append(c.nodes, n)
+		c.processes = append(c.processes, n.Node)
+	}
+	must(t, c.processes.Start(t.Context()))
 	c.register(t)
 	return c
-}
-
-// secrets creates the admin key, and the secrets with which the nodes authenticate and seal
-// data.
-func (c *cluster) secrets(t *testing.T) {
-	t.Helper()
-	cmd := exec.CommandContext(t.Context(), process.Binary(t, "./scripts/certs"), append([]string{"--dir", c.path("certs"), "node"}, c.net.nodes...)...)
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("certificates: %v\n%s", err, out)
-	}
-	_, err := envelope.OpenKEK("file://"+c.path("kek.json"), true)
-	must(t, err)
-	var b [24]byte
-	_, _ = rand.Read(b[:]) // never fails
-	c.admin = wire.Secret("grantd_" + base64.RawURLEncoding.EncodeToString(b[:]))
-	must(t, os.WriteFile(c.path("admin.key"), []byte(c.admin.Reveal()+"\n"), 0o600))
-}
-
-func (c *cluster) path(parts ...string) string {
-	return filepath.Join(append([]string{c.dir}, parts...)...)
-}
-
-func (c *cluster) configuration(n *node) string {
-	var join []string
-	for _, name := range c.net.nodes {
-		if name != n.name {
-			join = append(join, fmt.Sprintf("%q", c.net.addr(name)+":7946"))
-		}
-	}
-	return fmt.Sprintf(configuration, n.name, n.dataDir(), n.addr, strings.Join(join, ", "), shards,
-		c.path("certs", "gossip.key"), c.path("certs", "ca.pem"), c.path("certs", n.name+".pem"), c.path("certs", n.name+"-key.pem"),
-		"file://"+c.path("kek.json"), c.path("admin.key"), c.net.host())
 }
 
 // dataDir returns the folder with everything that the node stores.
@@ -144,17 +111,6 @@ func mountSmall(t *testing.T, dir, name string) {
 			t.Error(err)
 		}
 	})
-}
-
-// start starts the nodes at the same time, because the first start needs all of them.
-func (c *cluster) start(ctx context.Context, nodes ...*node) error {
-	errs := make([]error, len(nodes))
-	var all sync.WaitGroup
-	for i, n := range nodes {
-		all.Go(func() { errs[i] = n.start(ctx) })
-	}
-	all.Wait()
-	return errors.Join(errs...)
 }
 
 // register creates the integrations, and an API key for the callers. On a busy machine, an
@@ -195,7 +151,7 @@ func (c *cluster) steady(t *testing.T) {
 	eventually(t, steadyTimeout, "a steady cluster", func() error {
 		for _, n := range c.nodes {
 			if !n.Running() {
-				t.Fatalf("%s ended, and nothing was done to it that explains it", n.name)
+				t.Fatalf("%s ended, and nothing was done to it that explains it", n.Name)
 			}
 		}
 		var first []string
@@ -208,12 +164,12 @@ func (c *cluster) steady(t *testing.T) {
 			for shard, owner := range owners {
 				count[owner]++
 				if first != nil && first[shard] != owner {
-					return fmt.Errorf("%s takes %s for the owner of shard %d, another node %s", n.name, owner, shard, first[shard])
+					return fmt.Errorf("%s takes %s for the owner of shard %d, another node %s", n.Name, owner, shard, first[shard])
 				}
 			}
 			for _, m := range c.nodes {
-				if count[m.name] != shards/len(c.nodes) {
-					return fmt.Errorf("as %s sees it, %s owns %d shards of %d", n.name, m.name, count[m.name], shards)
+				if count[m.Name] != shards/len(c.nodes) {
+					return fmt.Errorf("as %s sees it, %s owns %d shards of %d", n.Name, m.Name, count[m.Name], shards)
 				}
 			}
 			first = owners

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/actors"
-	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/bench/launch"
 )
 
 // fault is a way to break a cluster and to repair it.
@@ -123,8 +123,8 @@ func (r *round) killAt(spec string) error {
 	if err := r.victim.tell("kill", spec); err != nil {
 		return err
 	}
-	if err := r.awaitDeath(); !process.WasKilled(err) {
-		return fmt.Errorf("%s was to be killed at %s: %w", r.victim.name, spec, err)
+	if err := r.awaitDeath(); !launch.WasKilled(err) {
+		return fmt.Errorf("%s was to be killed at %s: %w", r.victim.Name, spec, err)
 	}
 	return r.revive()
 }
@@ -149,7 +149,7 @@ func (r *round) killAll() error {
 	for _, n := range r.nodes {
 		errs = append(errs, r.look(n))
 	}
-	errs = append(errs, r.pass(r.between(0, 2*time.Second)), r.start(r.ctx, r.nodes...))
+	errs = append(errs, r.pass(r.between(0, 2*time.Second)), r.processes.Start(r.ctx))
 	return errors.Join(errs...)
 }
 
@@ -162,13 +162,13 @@ const (
 )
 
 func (r *round) cut(d direction) error {
-	err := errors.Join(r.net.cut(r.victim.name, d), r.pass(r.between(shortest, longest)), r.net.heal())
+	err := errors.Join(r.net.cut(r.victim.Name, d), r.pass(r.between(shortest, longest)), r.net.heal())
 	r.trouble(r.victim, false)
 	return err
 }
 
 func (r *round) unplug() error {
-	err := errors.Join(r.net.unplug(r.victim.name), r.pass(r.between(shortest, longest)), r.net.heal())
+	err := errors.Join(r.net.unplug(r.victim.Name), r.pass(r.between(shortest, longest)), r.net.heal())
 	r.trouble(r.victim, false)
 	return err
 }
@@ -224,7 +224,7 @@ func (r *round) ended(reason string) error {
 	err := r.awaitDeath()
 	proc := r.victim.Process()
 	if exitStatus(err) != 1 || !saysWhy(proc.Output(), reason) {
-		return fmt.Errorf("%s was to end with status 1 and the reason %q, and ended: %w", r.victim.name, reason, err)
+		return fmt.Errorf("%s was to end with status 1 and the reason %q, and ended: %w", r.victim.Name, reason, err)
 	}
 	return nil
 }

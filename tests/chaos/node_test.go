@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"syscall"
+	"testing"
 
 	"github.com/grantd/grantd/tests/support/process"
 )
@@ -15,17 +16,28 @@ import (
 // node is one grantd. It can be started several times; each process is a life.
 type node struct {
 	*process.Grantd
-	name, space, addr string
+	addr string
+}
+
+// newNode returns a node that runs in its network namespace.
+func newNode(t *testing.T, w *network, name string, env ...string) *node {
+	t.Helper()
+	n := &node{Grantd: process.NewGrantd(t, name, env...), addr: w.addr(name)}
+	must(t, os.MkdirAll(n.control(""), 0o700))
+	n.Env = append(n.Env, "GRANTD_TEST_CONTROL="+n.control(""))
+	n.Wrap = func(serve *exec.Cmd) *exec.Cmd {
+		// The program ip replaces itself with the node, so the process is the same.
+		cmd := exec.Command("ip", append([]string{"netns", "exec", w.space(name)}, serve.Args...)...)
+		cmd.Dir, cmd.Env, cmd.SysProcAttr = serve.Dir, serve.Env, &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+		return cmd
+	}
+	return n
 }
 
 // start starts a new life and returns when the node serves. If ctx ends before that, the
 // node is killed.
 func (n *node) start(ctx context.Context) error {
-	serve := n.Command("GRANTD_TEST_CONTROL=" + n.control(""))
-	// The program ip replaces itself with the node, so the process is the same.
-	cmd := exec.Command("ip", append([]string{"netns", "exec", n.space}, serve.Args...)...)
-	cmd.Dir, cmd.Env, cmd.SysProcAttr = serve.Dir, serve.Env, &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	return n.Start(ctx, cmd)
+	return n.Start(ctx, n.Command())
 }
 
 // control returns the name of a file that tells a running node about a fault.
@@ -58,7 +70,7 @@ func (n *node) dies(ctx context.Context) error {
 	case <-p.Ended():
 		return p.Stop()
 	case <-ctx.Done():
-		return fmt.Errorf("node %s goes on: %w", n.name, context.Cause(ctx))
+		return fmt.Errorf("node %s goes on: %w", n.Name, context.Cause(ctx))
 	}
 }
 

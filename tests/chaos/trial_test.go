@@ -107,7 +107,7 @@ func (tr *trial) round(f fault) {
 	must(t, err)
 	var owned []int
 	for shard, owner := range owners {
-		if owner == r.victim.name || f.everywhere {
+		if owner == r.victim.Name || f.everywhere {
 			owned = append(owned, shard)
 		}
 	}
@@ -115,7 +115,7 @@ func (tr *trial) round(f fault) {
 	failed := tr.load.failedReads.Load()
 	r.began = time.Now()
 	if err := f.strike(r); err != nil {
-		t.Errorf("%s of %s: %v", f.name, r.victim.name, err)
+		t.Errorf("%s of %s: %v", f.name, r.victim.Name, err)
 		return
 	}
 	tr.steady(t)
@@ -128,13 +128,13 @@ func (tr *trial) round(f fault) {
 func (r *round) trouble(n *node, died bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.troubles = append(r.troubles, trouble{n.name, r.began, time.Now(), died})
+	r.troubles = append(r.troubles, trouble{n.Name, r.began, time.Now(), died})
 }
 
 // look records which answers a dead node has in its journal. It reads a copy, because the
 // node must recover the original itself.
 func (r *round) look(n *node) error {
-	dir, err := os.MkdirTemp(r.dir, "copy-of-"+n.name+"-")
+	dir, err := os.MkdirTemp(r.dir, "copy-of-"+n.Name+"-")
 	if err != nil {
 		return err
 	}

@@ -86,8 +86,8 @@ func TestEachFaultFiresItsAlert(t *testing.T) {
 	must(t, os.CopyFS(soon, os.DirFS(c.certs)))
 	must(t, os.Remove(filepath.Join(soon, "n3.pem")))
 	must(t, os.Remove(filepath.Join(soon, "n3-key.pem")))
-	c.makeCerts(soon, "--days", "3", "node", "n3")
-	nodes[2].papers(soon, "n3")
+	c.makeCerts(soon, "node", "--life", "3d", "n3")
+	nodes[2].UseCertificate(soon, "n3")
 	must(t, os.WriteFile(c.path("s3"), []byte("[default]\naws_access_key_id = test\naws_secret_access_key = test\n"), 0o600))
 	for _, n := range nodes[1:] {
 		n.more = fmt.Sprintf("backup: {address: s3://gone/grantd, endpoint: %q, region: test, credentials: %q}\n", receiver.URL, c.path("s3"))
@@ -175,7 +175,7 @@ func (p prometheus) hasSeen(query string) {
 // checkStatus waits until a node finds exactly the given kinds of trouble.
 func (c *cluster) checkStatus(n *node, want []string) {
 	c.t.Helper()
-	c.eventually(fmt.Sprintf("the status of %s finds %v", n.name, want), func() error {
+	c.eventually(fmt.Sprintf("the status of %s finds %v", n.Name, want), func() error {
 		st, err := n.api().Status(c.t.Context())
 		if err != nil {
 			return err

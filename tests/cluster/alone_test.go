@@ -12,7 +12,7 @@ func TestNodeThatWasAloneFoundsWithItsData(t *testing.T) {
 	c := newClusterOf(t, time.Hour)
 	nodes := c.add("n1", "n2", "n3")
 	first, others := nodes[0], nodes[1:]
-	first.alone = true
+	first.Alone = true
 	first.start()
 	c.eventually("the node alone is ready", first.ready)
 	c.register()
@@ -21,7 +21,7 @@ func TestNodeThatWasAloneFoundsWithItsData(t *testing.T) {
 	c.checkGrants(t, accounts)
 	first.stop()
 
-	first.alone = false
+	first.Alone = false
 	start(others...) // they must not found a cluster without the data of the first node
 	start(first)
 	c.settled()

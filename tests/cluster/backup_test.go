@@ -26,7 +26,7 @@ func TestClusterIsRestoredFromABackup(t *testing.T) {
 	run := func(args ...string) {
 		t.Helper()
 		cmd := exec.CommandContext(t.Context(), c.nodes[0].Binary, args...)
-		cmd.Env = append(os.Environ(), "GRANTD_KEY="+c.admin.Reveal(), "GRANTD_ADDR=http://"+c.nodes[1].http())
+		cmd.Env = append(os.Environ(), "GRANTD_KEY="+c.admin.Reveal(), "GRANTD_ADDR=http://"+c.nodes[1].Listen)
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("grantd %s: %v\n%s", args[0], err, out)
 		}
@@ -40,9 +40,9 @@ func TestClusterIsRestoredFromABackup(t *testing.T) {
 	run("backup", file)
 	for _, n := range c.nodes {
 		n.kill()
-		must(t, os.RemoveAll(n.dataDir))
+		must(t, os.RemoveAll(n.DataDir))
 	}
-	run("restore", file, "--data", c.nodes[2].dataDir, "--kek", "file://"+c.nodes[2].kek)
+	run("restore", file, "--data", c.nodes[2].DataDir, "--kek", "file://"+c.nodes[2].KEK)
 	start(c.nodes...)
 	c.settled()
 	behind := c.behind(accounts, had)
@@ -74,8 +74,8 @@ func TestClusterIsRestoredFromABackup(t *testing.T) {
 func (c *cluster) practise(file string) {
 	c.t.Helper()
 	spare := c.add("spare")[0]
-	spare.alone = true
-	out, err := exec.Command(spare.Binary, "restore", file, "--data", spare.dataDir, "--kek", "file://"+spare.kek).CombinedOutput()
+	spare.Alone = true
+	out, err := exec.Command(spare.Binary, "restore", file, "--data", spare.DataDir, "--kek", "file://"+spare.KEK).CombinedOutput()
 	if err != nil || !strings.Contains(string(out), "grantd takeover") {
 		c.t.Fatalf("restore: %v\n%s", err, out)
 	}

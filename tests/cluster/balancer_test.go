@@ -27,7 +27,7 @@ func TestTokensThroughTheShippedBalancers(t *testing.T) {
 	urls := map[string]string{}
 	var apis []*client.Client
 	for _, program := range balancer.Programs {
-		urls[program] = balancer.Front(t, program, []string{c.nodes[0].http(), c.nodes[1].http(), c.nodes[2].http()})
+		urls[program] = balancer.Front(t, program, []string{c.nodes[0].Listen, c.nodes[1].Listen, c.nodes[2].Listen})
 		api, err := client.New(urls[program], c.admin, client.Options{HTTP: c.http})
 		must(t, err)
 		apis = append(apis, api)

@@ -9,7 +9,6 @@ import (
 	"net"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -19,6 +18,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/grantd/grantd/bench/launch"
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/bench/strict/stricttest"
 	"github.com/grantd/grantd/client"
@@ -62,7 +62,7 @@ func newClusterOf(t *testing.T, accessTTL time.Duration) *cluster {
 	}}
 	c.certs = c.path("certs")
 	c.provider, c.base = stricttest.Serve(t, strict.Options{AccessTTL: accessTTL})
-	must(t, os.WriteFile(c.path("admin.key"), []byte(c.admin.Reveal()+"\n"), 0o600))
+	must(t, launch.WriteAdminKey(c.dir, c.admin))
 	newKEK(t, c.path("kek.json"))
 	t.Cleanup(c.searchLogs) // after the nodes were killed
 	return c
@@ -86,7 +86,7 @@ func (c *cluster) searchLogs() {
 		text := n.Log.String()
 		for _, secret := range secrets {
 			if strings.Contains(text, secret) {
-				c.t.Errorf("the log of %s holds a secret that begins with %.9s", n.name, secret)
+				c.t.Errorf("the log of %s holds a secret that begins with %.9s", n.Name, secret)
 			}
 		}
 	}
@@ -119,13 +119,10 @@ func newHost(t *testing.T) string {
 	return host
 }
 
-// makeCerts runs scripts/certs.
+// makeCerts runs grantd certs.
 func (c *cluster) makeCerts(dir string, args ...string) {
 	c.t.Helper()
-	cmd := exec.Command(process.Binary(c.t, "./scripts/certs"), append([]string{"--dir", dir}, args...)...)
-	if out, err := cmd.CombinedOutput(); err != nil {
-		c.t.Fatalf("certs %v: %v\n%s", args, err, out)
-	}
+	must(c.t, launch.Certs(c.t.Context(), process.GrantdBinary(c.t), dir, args[0], args[1:]...))
 }
 
 // add creates nodes that found a cluster together or join an existing one. Each node's
@@ -135,15 +132,12 @@ func (c *cluster) add(names ...string) []*node {
 	c.makeCerts(c.certs, append([]string{"node"}, names...)...)
 	first := len(c.nodes)
 	for _, name := range names {
-		n := c.newNode(name)
-		n.shards, n.kek, n.gossipKey, n.dataDir = shards, c.path("kek.json"), filepath.Join(c.certs, "gossip.key"), c.path(name)
-		n.papers(c.certs, name)
-		c.nodes = append(c.nodes, n)
+		c.nodes = append(c.nodes, c.newNode(name))
 	}
 	for _, n := range c.nodes[first:] {
-		n.expect = min(len(c.nodes), 9)
+		n.Expect = min(len(c.nodes), 9)
 		for _, m := range c.nodes {
-			n.join = append(n.join, m.gossip())
+			n.Join = append(n.Join, m.Gossip)
 		}
 	}
 	return c.nodes[first:]
@@ -167,21 +161,9 @@ func start(nodes ...*node) {
 // eventually calls try until it succeeds, for a limited time.
 func (c *cluster) eventually(what string, try func() error) {
 	c.t.Helper()
-	ticker := time.NewTicker(20 * time.Millisecond)
-	defer ticker.Stop()
-	deadline := time.NewTimer(startTimeout)
-	defer deadline.Stop()
-	for {
-		err := try()
-		if err == nil {
-			return
-		}
-		select {
-		case <-ticker.C:
-		case <-deadline.C:
-			c.t.Fatalf("not within %v: %s: %v", startTimeout, what, err)
-		}
-	}
+	ctx, cancel := context.WithTimeout(context.Background(), startTimeout)
+	defer cancel()
+	must(c.t, launch.Until(ctx, fmt.Sprintf("not within %v: %s", startTimeout, what), try))
 }
 
 var errNotSettled = errors.New("the cluster is not settled")
@@ -205,13 +187,13 @@ func (c *cluster) settled() {
 	c.eventually("the cluster settles", func() error {
 		for _, n := range nodes {
 			if !n.Running() {
-				c.t.Fatalf("%s has ended by itself", n.name)
+				c.t.Fatalf("%s has ended by itself", n.Name)
 			}
 			if err := n.ready(); err != nil {
 				return err
 			}
 			if err := n.sees(nodes); err != nil {
-				return fmt.Errorf("%s: %w", n.name, err)
+				return fmt.Errorf("%s: %w", n.Name, err)
 			}
 		}
 		return nil
@@ -231,12 +213,12 @@ func (n *node) sees(nodes []*node) error {
 		states[s.ID] = s
 	}
 	for _, m := range nodes {
-		s := states[m.name]
+		s := states[m.Name]
 		if s.State != wire.NodeAlive {
-			return fmt.Errorf("%w: %s is %q", errNotSettled, m.name, s.State)
+			return fmt.Errorf("%w: %s is %q", errNotSettled, m.Name, s.State)
 		}
 		if least, most := shards/len(nodes), (shards+len(nodes)-1)/len(nodes); s.ShardsOwned < least || s.ShardsOwned > most {
-			return fmt.Errorf("%w: %s owns %d shards", errNotSettled, m.name, s.ShardsOwned)
+			return fmt.Errorf("%w: %s owns %d shards", errNotSettled, m.Name, s.ShardsOwned)
 		}
 	}
 	for _, s := range seen.Shards {
@@ -256,7 +238,7 @@ func (n *node) owned(gone *node) error {
 		return err
 	}
 	for _, s := range seen.Shards {
-		if s.Owner == "" || s.Owner == gone.name {
+		if s.Owner == "" || s.Owner == gone.Name {
 			return fmt.Errorf("%w: shard %d has owner %q", errNotSettled, s.ID, s.Owner)
 		}
 	}

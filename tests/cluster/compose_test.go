@@ -53,7 +53,7 @@ func (c *cluster) addComposed(name string, service composeService, dns *balancer
 	n := c.newNode(name)
 	n.Binary = process.PublicCopy(t, n.Binary)
 	n.run = func(...string) *exec.Cmd {
-		n.host = newHost(t)
+		n.moveTo(newHost(t))
 		dns.Set(name, n.host)
 		return box.command(env, n.Binary, "serve", "--config", "/etc/grantd/grantd.yaml") // the command of the image
 	}
@@ -72,7 +72,7 @@ func TestComposedNode(t *testing.T) {
 	n := c.newNode("n1")
 	n.Binary = process.PublicCopy(t, n.Binary)
 	n.run = func(...string) *exec.Cmd {
-		env := append(service.env(), "GRANTD_HTTP_LISTEN="+n.http(), "GRANTD_OUTGOING_ALLOW=127.0.0.1")
+		env := append(service.env(), "GRANTD_HTTP_LISTEN="+n.Listen, "GRANTD_OUTGOING_ALLOW=127.0.0.1")
 		return box.command(env, "env", "-C", "/var/lib/grantd", n.Binary, "serve", "--config", "/etc/grantd/grantd.yaml")
 	}
 	c.nodes = []*node{n}
@@ -88,7 +88,7 @@ func TestComposedNode(t *testing.T) {
 	box.replace("/etc/grantd/grantd.yaml", "log: {format: json}")
 	n.start()
 	c.eventually("the node has its account", func() error { _, err := n.api().Token(t.Context(), accounts[0].name, time.Second); return err })
-	status := box.command(append(service.env(), "GRANTD_HTTP_LISTEN="+n.http()), "env", "-C", "/var/lib/grantd", n.Binary, "accounts", "list")
+	status := box.command(append(service.env(), "GRANTD_HTTP_LISTEN="+n.Listen), "env", "-C", "/var/lib/grantd", n.Binary, "accounts", "list")
 	if out, err := status.CombinedOutput(); err != nil || !strings.Contains(string(out), "acme") {
 		t.Errorf("a command in the container: %v\n%s", err, out)
 	}

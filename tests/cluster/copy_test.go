@@ -22,14 +22,15 @@ func TestRefusedCopyLeavesOnlyByARestore(t *testing.T) {
 	original := c.nodes[2]
 	original.stop()
 	clone := *original
-	clone.host, clone.dataDir, clone.Grantd = newHost(t), c.path("copy"), process.NewGrantd(t, "the copy")
-	must(t, os.CopyFS(clone.dataDir, os.DirFS(original.dataDir)))
+	clone.moveTo(newHost(t))
+	clone.DataDir, clone.Grantd = c.path("copy"), process.NewGrantd(t, "the copy")
+	must(t, os.CopyFS(clone.DataDir, os.DirFS(original.DataDir)))
 	original.start()
 	c.settled()
 
 	refused := func(when string) {
 		t.Helper()
-		if why := clone.refused().why(); !strings.Contains(why, "this node runs already") || !strings.Contains(why, original.rpc()) {
+		if why := clone.refused().why(); !strings.Contains(why, "this node runs already") || !strings.Contains(why, original.RPC) {
 			t.Fatalf("%s, the copy exits with: %s", when, why)
 		}
 	}
@@ -41,10 +42,10 @@ func TestRefusedCopyLeavesOnlyByARestore(t *testing.T) {
 	c.checkGrants(t, accounts)
 
 	restored := c.path("restored")
-	if out, err := exec.CommandContext(t.Context(), clone.Binary, "restore", clone.dataDir, "--data", restored, "--kek", "file://"+clone.kek).CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(t.Context(), clone.Binary, "restore", clone.DataDir, "--data", restored, "--kek", "file://"+clone.KEK).CombinedOutput(); err != nil {
 		t.Fatalf("restore: %v\n%s", err, out)
 	}
-	clone.dataDir, clone.alone = restored, true
+	clone.DataDir, clone.Alone = restored, true
 	clone.start()
 	c.nodes = append(c.nodes, &clone) // so that its log is searched for secrets
 	c.eventually("the restored copy is ready", clone.ready)

@@ -20,24 +20,24 @@ func (c *cluster) checkSession(account string) {
 	must(c.t, err)
 	c.secrets = append(c.secrets, made.Secret.Reveal())
 	sees := func(n *node, browser *httpbrowser.Browser) bool {
-		page, err := browser.Open(c.t.Context(), "http://"+n.http()+"/ui/accounts")
+		page, err := browser.Open(c.t.Context(), "http://"+n.Listen+"/ui/accounts")
 		must(c.t, err)
 		return strings.Contains(page.Body, account)
 	}
 	signedIn, signedOut := c.signIn(made.Secret), c.signIn(made.Secret)
-	_, err = signedOut.Post(c.t.Context(), "http://"+c.nodes[len(c.nodes)-1].http()+"/ui/signout", nil)
+	_, err = signedOut.Post(c.t.Context(), "http://"+c.nodes[len(c.nodes)-1].Listen+"/ui/signout", nil)
 	must(c.t, err)
 	for _, n := range c.nodes {
 		if sees(n, signedOut) {
-			c.t.Errorf("%s accepts a session that was signed out", n.name)
+			c.t.Errorf("%s accepts a session that was signed out", n.Name)
 		}
 		if !sees(n, signedIn) {
-			c.t.Errorf("%s does not show %s to a person who signed in at %s", n.name, account, c.nodes[0].name)
+			c.t.Errorf("%s does not show %s to a person who signed in at %s", n.Name, account, c.nodes[0].Name)
 		}
 	}
 	must(c.t, c.nodes[len(c.nodes)-1].api().DeleteKey(c.t.Context(), made.ID))
 	for _, n := range c.nodes {
-		c.eventually("the session ends at "+n.name, func() error {
+		c.eventually("the session ends at "+n.Name, func() error {
 			if sees(n, signedIn) {
 				return fmt.Errorf("it still shows %s", account)
 			}
@@ -51,7 +51,7 @@ func (c *cluster) signIn(key wire.Secret) *httpbrowser.Browser {
 	c.t.Helper()
 	browser := httpbrowser.New(c.http.Transport)
 	browser.Jar, browser.StopAt = nil, httpbrowser.AnyRedirect
-	page, err := browser.Post(c.t.Context(), "http://"+c.nodes[0].http()+"/ui/signin", url.Values{"key": {key.Reveal()}})
+	page, err := browser.Post(c.t.Context(), "http://"+c.nodes[0].Listen+"/ui/signin", url.Values{"key": {key.Reveal()}})
 	must(c.t, err)
 	for _, cookie := range page.Cookies() {
 		browser.Header.Add("Cookie", cookie.Name+"="+cookie.Value)
@@ -66,7 +66,7 @@ func (c *cluster) checkFormActsOnce() {
 	admin, err := c.nodes[0].api().CreateKey(c.t.Context(), wire.NewKey{Tenant: "forms", Permissions: []string{wire.PermAdmin}})
 	must(c.t, err)
 	browser := c.signIn(admin.Secret)
-	page, err := browser.Open(c.t.Context(), "http://"+c.nodes[0].http()+"/ui/keys/new")
+	page, err := browser.Open(c.t.Context(), "http://"+c.nodes[0].Listen+"/ui/keys/new")
 	must(c.t, err)
 	form, _ := page.Form("permission")
 	values := form.Hidden()
@@ -76,7 +76,7 @@ func (c *cluster) checkFormActsOnce() {
 	var sent sync.WaitGroup
 	for i, n := range c.nodes {
 		sent.Go(func() {
-			page, err := browser.Post(c.t.Context(), "http://"+n.http()+"/ui/keys", values)
+			page, err := browser.Post(c.t.Context(), "http://"+n.Listen+"/ui/keys", values)
 			if err != nil {
 				c.t.Error(err)
 			}

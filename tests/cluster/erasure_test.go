@@ -34,7 +34,7 @@ func TestEarlierDeletionsAreErasedAfterTheUpgrade(t *testing.T) {
 		return err
 	}
 	for _, n := range m.nodes {
-		tenant := "before-" + n.name
+		tenant := "before-" + n.Name
 		add(tenant, "Former")
 		m.eventually(tenant+" is deleted", func() error {
 			d, err := n1.api().DeleteTenant(ctx, tenant)
@@ -52,7 +52,7 @@ func TestEarlierDeletionsAreErasedAfterTheUpgrade(t *testing.T) {
 	for _, n := range m.nodes {
 		m.eventually("the events are redacted", func() error { return onlySuccessors(n.api(), accounts*len(m.nodes)) })
 		m.eventually("the deletion has a deadline", func() error {
-			d, err := n.api().TenantDeletion(ctx, "before-"+n.name)
+			d, err := n.api().TenantDeletion(ctx, "before-"+n.Name)
 			if err == nil && d.Remains[0].Until.IsZero() {
 				return fmt.Errorf("%+v", d)
 			}

@@ -41,7 +41,7 @@ func TestClusterFormsInWhateverOrderItsNodesStart(t *testing.T) {
 			continue
 		}
 		fourth := c.add("n4")[0]
-		fourth.join = []string{c.nodes[i%3].gossip()}
+		fourth.Join = []string{c.nodes[i%3].Gossip}
 		fourth.start()
 	}
 	for _, c := range clusters {
@@ -65,29 +65,29 @@ func TestNodeThatDoesNotFitIsRefused(t *testing.T) {
 	n := c.add("kek", "shards", "papers", "foreign", "own-data", "deaf")
 
 	newKEK(t, c.path("other-kek.json"))
-	n[0].kek = c.path("other-kek.json")
-	n[1].shards = shards + 1
-	n[2].papers(c.certs, "n1")
+	n[0].KEK = c.path("other-kek.json")
+	n[1].Shards = shards + 1
+	n[2].UseCertificate(c.certs, "n1")
 	c.makeCerts(c.path("foreign-certs"), "node", "foreign")
-	n[3].papers(c.path("foreign-certs"), "foreign")
-	n[4].alone = true
+	n[3].UseCertificate(c.path("foreign-certs"), "foreign")
+	n[4].Alone = true
 	n[4].start()
 	c.eventually("the node alone is ready", n[4].ready)
 	n[4].stop()
-	n[4].alone = false
+	n[4].Alone = false
 	deaf := n[5]
-	deaf.gossipKey = c.path("foreign-certs", "gossip.key")
+	deaf.GossipKey = c.path("foreign-certs", "gossip.key")
 
 	// This node lost its data.
 	lost := c.nodes[2]
 	lost.kill()
-	must(t, os.RemoveAll(lost.dataDir))
+	must(t, os.RemoveAll(lost.DataDir))
 
 	closed := []string{"node n4 was removed from the cluster for good", "give it a new name and a new data directory"}
 	if said := removed.refused().why(); slices.ContainsFunc(closed, func(words string) bool { return !strings.Contains(said, words) }) {
 		t.Errorf("with its data: %s", said)
 	}
-	must(t, os.RemoveAll(removed.dataDir)) // half of what the message told the person to do
+	must(t, os.RemoveAll(removed.DataDir)) // half of what the message told the person to do
 
 	deaf.start()
 	var started []*refusal
@@ -106,7 +106,7 @@ func TestNodeThatDoesNotFitIsRefused(t *testing.T) {
 		said := started[i].why()
 		for _, w := range words {
 			if !strings.Contains(said, w) {
-				t.Errorf("%s: %q does not say %q", started[i].n.name, said, w)
+				t.Errorf("%s: %q does not say %q", started[i].n.Name, said, w)
 			}
 		}
 	}
@@ -138,8 +138,8 @@ func TestNodeThatDoesNotFitIsRefused(t *testing.T) {
 // remove removes a node from the cluster permanently, and stops it.
 func (c *cluster) remove(n *node) {
 	c.t.Helper()
-	c.eventually(n.name+" is removed", func() error {
-		r, err := c.nodes[0].api().RemoveNode(c.t.Context(), n.name)
+	c.eventually(n.Name+" is removed", func() error {
+		r, err := c.nodes[0].api().RemoveNode(c.t.Context(), n.Name)
 		if err == nil && r.State != wire.NodeRemoved {
 			err = fmt.Errorf("it is %s and holds %d shards", r.State, r.ShardsLeft)
 		}

@@ -64,7 +64,7 @@ func newStatefulSet(c *cluster) *statefulSet {
 
 // create starts a pod with a new address, which all pods can look up.
 func (s *statefulSet) create(p *pod) {
-	p.host = newHost(s.c.t)
+	p.moveTo(newHost(s.c.t))
 	var hosts []string
 	for _, each := range s.pods {
 		hosts = append(hosts, each.host+" grantd-nodes.default.svc")
@@ -127,24 +127,24 @@ func TestPodsAreReplacedUnderLoad(t *testing.T) {
 	}
 	c.settled()
 	for _, p := range s.pods {
-		s.set(p.http(), true)
+		s.set(p.Listen, true)
 	}
 	c.register()
 	accounts := c.connect("acme", 24)
 	l := c.loadAt([]*client.Client{s.callers()}, accounts, 4, never)
 	l.passes(100)
 	for _, p := range s.pods {
-		c.makeCerts(c.certs, "node", p.name)
+		c.makeCerts(c.certs, "node", p.Name)
 		p.project()
 	}
 	for _, p := range slices.Backward(s.pods) {
 		p.says(0, "certificate files replaced")
-		addr := p.http()
+		addr := p.Listen
 		time.AfterFunc(time.Second, func() { s.set(addr, false) }) // the other machines learn late that the pod ends
 		p.stop()
 		s.create(p)
-		c.eventually(p.name+" is ready", p.ready)
-		s.set(p.http(), true)
+		c.eventually(p.Name+" is ready", p.ready)
+		s.set(p.Listen, true)
 		l.passes(100)
 	}
 	l.hush()
@@ -159,10 +159,10 @@ func TestPodsAreReplacedUnderLoad(t *testing.T) {
 func (s *statefulSet) loseVolume(p *pod) {
 	t := s.c.t
 	t.Helper()
-	lost := p.name
+	lost := p.Name
 	p.kill()
 	must(t, os.RemoveAll(p.box.path("/var/lib/grantd/data")))
-	p.name = lost + "b"
+	p.Name = lost + "b"
 	s.certify(p)
 	s.create(p)
 	must(t, s.pods[0].exec("cluster", "remove", lost, "--yes")) // perhaps while the others elect a leader
@@ -171,7 +171,7 @@ func (s *statefulSet) loseVolume(p *pod) {
 	// An upgrade without that value gives the pod the certificate of the lost node again.
 	p.stop()
 	s.c.makeCerts(s.c.certs, "node", lost)
-	if why := p.refused().why(); !strings.Contains(why, "is of node "+p.name+", and this node is called "+lost+" ") {
+	if why := p.refused().why(); !strings.Contains(why, "is of node "+p.Name+", and this node is called "+lost+" ") {
 		t.Errorf("under its former name, the node says: %s", why)
 	}
 	s.certify(p)
@@ -182,8 +182,8 @@ func (s *statefulSet) loseVolume(p *pod) {
 // certify puts a certificate for the pod's node into the secret, under the name of the pod.
 func (s *statefulSet) certify(p *pod) {
 	s.c.t.Helper()
-	s.c.makeCerts(s.c.certs, "node", p.name)
+	s.c.makeCerts(s.c.certs, "node", p.Name)
 	for _, end := range []string{".pem", "-key.pem"} {
-		must(s.c.t, os.Rename(filepath.Join(s.c.certs, p.name+end), filepath.Join(s.c.certs, p.called+end)))
+		must(s.c.t, os.Rename(filepath.Join(s.c.certs, p.Name+end), filepath.Join(s.c.certs, p.called+end)))
 	}
 }

@@ -223,13 +223,13 @@ func (c *cluster) checkGrants(t *testing.T, accounts []account) {
 		n := nodes[i%len(nodes)]
 		seen, err := n.api().Account(t.Context(), a.name)
 		if err != nil || seen.State != "active" {
-			t.Errorf("%s at %s: %q %s, %v", a.name, n.name, seen.State, seen.Reason, err)
+			t.Errorf("%s at %s: %q %s, %v", a.name, n.Name, seen.State, seen.Reason, err)
 		}
 		if !c.provider.GrantAlive(a.grant) {
 			t.Errorf("the grant of %s is dead", a.name)
 		}
 		if token, err := n.api().Token(t.Context(), a.name, time.Second); err != nil || !c.provider.TokenLive(secret(token.AccessToken.Reveal())) {
-			t.Errorf("%s has no live token at %s: %v", a.name, n.name, err)
+			t.Errorf("%s has no live token at %s: %v", a.name, n.Name, err)
 		}
 	}
 	for _, r := range c.provider.Record() {

@@ -118,7 +118,7 @@ func (c *cluster) balance(nodes []*node) http.Handler {
 	return &httputil.ReverseProxy{FlushInterval: -1, Rewrite: func(r *httputil.ProxyRequest) {
 		for _, n := range nodes {
 			if n.Running() {
-				r.SetURL(&url.URL{Scheme: "http", Host: n.http()})
+				r.SetURL(&url.URL{Scheme: "http", Host: n.Listen})
 				return
 			}
 		}
@@ -162,7 +162,7 @@ func (c *cluster) ownerOf(nodes []*node, ref model.Ref) *node {
 	seen, err := nodes[0].api().Cluster(c.t.Context())
 	must(c.t, err)
 	name := seen.Shards[ring.ShardOf(ref, shards)].Owner
-	i := slices.IndexFunc(nodes, func(n *node) bool { return n.name == name })
+	i := slices.IndexFunc(nodes, func(n *node) bool { return n.Name == name })
 	if i < 0 {
 		c.t.Fatalf("the shard's owner is %q", name)
 	}

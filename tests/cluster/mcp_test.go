@@ -16,7 +16,7 @@ func TestMCPSessionEndsAtEveryNode(t *testing.T) {
 	key, err := c.nodes[0].api().CreateKey(t.Context(), wire.NewKey{Tenant: "acme", Permissions: []string{wire.PermProxy}})
 	must(t, err)
 	send := func(n *node, verb, method, session string) *http.Response {
-		req, err := http.NewRequestWithContext(t.Context(), verb, "http://"+n.http()+"/v1/mcp", strings.NewReader(`{"jsonrpc":"2.0","id":1,"method":"`+method+`"}`))
+		req, err := http.NewRequestWithContext(t.Context(), verb, "http://"+n.Listen+"/v1/mcp", strings.NewReader(`{"jsonrpc":"2.0","id":1,"method":"`+method+`"}`))
 		must(t, err)
 		req.Header = http.Header{"Authorization": {"Bearer " + key.Secret.Reveal()}, "Content-Type": {"application/json"}, "Mcp-Session-Id": {session}}
 		res, err := http.DefaultClient.Do(req)

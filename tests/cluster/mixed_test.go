@@ -221,10 +221,10 @@ func (m *mixed) upgrade(n *node) {
 func (m *mixed) takeDown(n *node) {
 	m.t.Helper()
 	n.stop()
-	m.eventually("n1 misses "+n.name, func() error {
+	m.eventually("n1 misses "+n.Name, func() error {
 		seen, err := m.nodes[0].api().Cluster(m.t.Context())
 		for _, s := range seen.Nodes {
-			if s.ID == n.name && s.State == wire.NodeAlive {
+			if s.ID == n.Name && s.State == wire.NodeAlive {
 				return errNotSettled
 			}
 		}
@@ -265,7 +265,7 @@ func (m *mixed) readAll(level feature.Level) {
 			if s.kind.level > level || s.kind.newRoute && n.Binary != process.GrantdBinary(m.t) {
 				continue
 			}
-			m.eventually(s.name+" is read at "+n.name, func() error { return s.read(n) })
+			m.eventually(s.name+" is read at "+n.Name, func() error { return s.read(n) })
 		}
 	}
 }
@@ -276,8 +276,8 @@ func (m *mixed) checkNoLeasedReads(nodes ...*node) {
 	m.t.Helper()
 	for _, n := range nodes {
 		var text []byte
-		m.eventually(n.name+" shows its metrics", func() error {
-			res, err := m.http.Get("http://" + n.http() + "/metrics")
+		m.eventually(n.Name+" shows its metrics", func() error {
+			res, err := m.http.Get("http://" + n.Listen + "/metrics")
 			if err != nil {
 				return err
 			}
@@ -286,7 +286,7 @@ func (m *mixed) checkNoLeasedReads(nodes ...*node) {
 			return err
 		})
 		if !strings.Contains(string(text), `grantd_token_reads_total{path="lease"} 0`+"\n") {
-			m.t.Errorf("%s has read under a lease beside an older node, or does not say", n.name)
+			m.t.Errorf("%s has read under a lease beside an older node, or does not say", n.Name)
 		}
 	}
 }

@@ -122,8 +122,8 @@ func (m *mixed) connectReadersAndWriters() (names []string) {
 // A 503 counts only if it blames the leader's version.
 func (m *mixed) awaitReadToken(n *node, key wire.Secret, path string, statuses ...int) (status int) {
 	m.t.Helper()
-	m.eventually(n.name+" answers "+path, func() error {
-		req, err := http.NewRequestWithContext(m.t.Context(), http.MethodGet, "http://"+n.http()+"/v1/accounts/"+path, nil)
+	m.eventually(n.Name+" answers "+path, func() error {
+		req, err := http.NewRequestWithContext(m.t.Context(), http.MethodGet, "http://"+n.Listen+"/v1/accounts/"+path, nil)
 		must(m.t, err)
 		req.Header.Set("Authorization", "Bearer "+key.Reveal())
 		res, err := m.http.Do(req)
@@ -138,7 +138,7 @@ func (m *mixed) awaitReadToken(n *node, key wire.Secret, path string, statuses .
 		must(m.t, json.NewDecoder(res.Body).Decode(&answer))
 		status = res.StatusCode
 		if status == http.StatusOK && !slices.Equal(answer.Scopes, []string{"read"}) {
-			m.t.Fatalf("%s answers %s with a token for %q", n.name, path, answer.Scopes)
+			m.t.Fatalf("%s answers %s with a token for %q", n.Name, path, answer.Scopes)
 		}
 		otherOutage := status == http.StatusServiceUnavailable && !strings.Contains(answer.Detail, "earlier version")
 		if otherOutage || !slices.Contains(statuses, status) {

@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"syscall"
 	"time"
 
+	"github.com/grantd/grantd/bench/launch"
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/tests/support/process"
 )
@@ -26,78 +26,50 @@ const (
 // configure by mistake.
 type node struct {
 	*process.Grantd
-	c          *cluster
-	name, host string
+	launch.Config
+	c    *cluster
+	host string
 
-	alone         bool // without the cluster section in its configuration
-	join          []string
-	expect        int
-	shards        int
-	kek           string
-	ca, cert, key string // files for the cluster's TLS
-	gossipKey     string
-	dataDir       string
-	more          string // lines that are added to the configuration
+	more string // lines that are added to the configuration
 	// run returns the command of the node, if that is not serve with the configuration of these fields.
 	run func(args ...string) *exec.Cmd
 }
 
-// newNode returns a node that has only a name and an address.
+// newNode returns a node that has a host of its own, and knows no others.
 func (c *cluster) newNode(name string) *node {
 	c.t.Helper()
-	n := &node{Grantd: process.NewGrantd(c.t, name), c: c, name: name, host: newHost(c.t)}
-	n.URL, n.HTTP = "http://"+n.http(), c.http
+	host := newHost(c.t)
+	n := &node{Grantd: process.NewGrantd(c.t, name), Config: launch.NewConfig(c.dir, name, launch.AtHost(host)), c: c, host: host}
+	n.SetAddr(n.Listen)
+	n.HTTP = c.http
+	n.Shards = shards
+	// The times are short, so that accounts are due for a refresh all the time.
+	n.Settings = map[string]any{
+		"http.shutdown_timeout":  shutdownTimeout.String(),
+		"log.level":              "info",
+		"log.format":             "json",
+		"outgoing.allow":         []string{"127.0.0.1"},
+		"refresh.margin_min":     "2s",
+		"refresh.margin_max":     "4s",
+		"refresh.short_lifetime": "8s",
+		"refresh.call_timeout":   "2s",
+		"refresh.commit_timeout": "2s",
+		"refresh.backoff_min":    "50ms",
+		"refresh.backoff_max":    "500ms",
+		"refresh.uncertain_hold": "2s",
+	}
 	return n
 }
 
-func (n *node) gossip() string { return n.host + ":7946" }
-func (n *node) rpc() string    { return n.host + ":7947" }
-func (n *node) http() string   { return n.host + ":8420" }
-
-// configuration has short times, so that accounts are due for a refresh all the time.
-const configuration = `node: {name: %s, data_dir: %q}
-http: {listen: %q, shutdown_timeout: %s}
-log: {level: info, format: json}
-seal: {kek: %q}
-auth: {admin_key_file: %q}
-outgoing: {allow: [127.0.0.1]}
-refresh:
-  margin_min: 2s
-  margin_max: 4s
-  short_lifetime: 8s
-  call_timeout: 2s
-  commit_timeout: 2s
-  backoff_min: 50ms
-  backoff_max: 500ms
-  uncertain_hold: 2s
-`
-
-const clusterSection = `cluster:
-  gossip: %q
-  rpc: %q
-  join: [%s]
-  bootstrap_expect: %d
-  shards: %d
-  gossip_key: %q
-  tls: {ca: %q, cert: %q, key: %q}
-`
-
-func (n *node) configuration() string {
-	text := fmt.Sprintf(configuration, n.name, n.dataDir, n.http(), shutdownTimeout, "file://"+n.kek, n.c.path("admin.key"))
-	if n.alone {
-		text += fmt.Sprintf("cluster: {shards: %d}\n", n.shards)
-	} else {
-		text += fmt.Sprintf(clusterSection, n.gossip(), n.rpc(), strings.Join(n.join, ", "), n.expect, n.shards, n.gossipKey, n.ca, n.cert, n.key)
-	}
-	return text + n.more
-}
+// moveTo gives the node another host for its next start.
+func (n *node) moveTo(host string) { n.host, n.Addresses = host, launch.AtHost(host) }
 
 func (n *node) command(args ...string) *exec.Cmd {
 	n.c.t.Helper()
 	if n.run != nil {
 		return n.run(args...)
 	}
-	n.Configure(n.configuration())
+	n.Configure(n.YAML() + n.more)
 	cmd := n.Command()
 	cmd.Args = append(cmd.Args, args...)
 	if n.Binary == process.GrantdBinary(n.c.t) {
@@ -110,7 +82,8 @@ func (n *node) command(args ...string) *exec.Cmd {
 func (n *node) start() {
 	n.c.t.Helper()
 	cmd := n.command() // it may give the node a new address
-	must(n.c.t, n.Launch(n.c.t.Context(), cmd, n.http()))
+	n.SetAddr(n.Listen)
+	must(n.c.t, n.Launch(n.c.t.Context(), cmd))
 }
 
 // refusal is a node that should end by itself.
@@ -140,7 +113,7 @@ func (r *refusal) why() string {
 	_, _ = r.n.Log.Write(r.errs.Bytes())
 	var exit *exec.ExitError
 	if !errors.As(err, &exit) || exit.ExitCode() != 1 {
-		t.Errorf("%s ended with %v, want exit status 1", r.n.name, err)
+		t.Errorf("%s ended with %v, want exit status 1", r.n.Name, err)
 	}
 	var said []string
 	for line := range strings.Lines(r.errs.String()) {
@@ -149,7 +122,7 @@ func (r *refusal) why() string {
 		}
 	}
 	if len(said) != 1 {
-		t.Errorf("%s: it took %d lines to say why:\n%s", r.n.name, len(said), strings.Join(said, "\n"))
+		t.Errorf("%s: it took %d lines to say why:\n%s", r.n.Name, len(said), strings.Join(said, "\n"))
 	}
 	return strings.Join(said, "\n")
 }
@@ -189,7 +162,7 @@ func (n *node) resume() { must(n.c.t, n.Signal(syscall.SIGCONT)) }
 // says waits until the log has a line after the mark that contains all the words.
 func (n *node) says(from int, words ...string) {
 	n.c.t.Helper()
-	n.c.eventually(fmt.Sprintf("%s says %q", n.name, words), func() error {
+	n.c.eventually(fmt.Sprintf("%s says %q", n.Name, words), func() error {
 		if n.Log.Count(from, words...) == 0 {
 			return errors.New("it does not")
 		}
@@ -199,8 +172,3 @@ func (n *node) says(from int, words ...string) {
 
 // api returns a client of the node's HTTP API with the admin key.
 func (n *node) api() *client.Client { return n.Client(n.c.admin) }
-
-// papers sets the certificate that the node presents.
-func (n *node) papers(dir, name string) {
-	n.ca, n.cert, n.key = filepath.Join(dir, "ca.pem"), filepath.Join(dir, name+".pem"), filepath.Join(dir, name+"-key.pem")
-}

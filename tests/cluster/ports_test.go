@@ -60,7 +60,7 @@ func TestPortsStandStrangers(t *testing.T) {
 			all.Go(func() {
 				for _, way := range ways {
 					if err := way(n); err != nil {
-						t.Errorf("%s: %v", n.name, err)
+						t.Errorf("%s: %v", n.Name, err)
 					}
 				}
 			})
@@ -89,7 +89,7 @@ func TestPortsStandStrangers(t *testing.T) {
 			{"gossip", "could decrypt"},
 			{"gossip", "not encrypted"},
 		} {
-			c.eventually(fmt.Sprintf("%s says %q", n.name, words), func() error {
+			c.eventually(fmt.Sprintf("%s says %q", n.Name, words), func() error {
 				if n.Log.Count(marks[i], words...) > 0 {
 					return nil
 				}
@@ -103,7 +103,7 @@ func TestPortsStandStrangers(t *testing.T) {
 				return errors.New("it does not")
 			})
 		}
-		c.eventually(n.name+" holds what it held before", func() error {
+		c.eventually(n.Name+" holds what it held before", func() error {
 			now := n.held(t)
 			if now.files > before[i].files+20 || now.goroutines > before[i].goroutines+40 {
 				return fmt.Errorf("it holds %+v, and held %+v", now, before[i])
@@ -128,7 +128,7 @@ func (n *node) metric(t *testing.T, series string) int {
 	must(t, err)
 	value, ok := values[series]
 	if !ok {
-		t.Fatalf("%s: /metrics lacks %s", n.name, series)
+		t.Fatalf("%s: /metrics lacks %s", n.Name, series)
 	}
 	return int(value)
 }
@@ -173,7 +173,7 @@ func (a *attack) refusedTLS(n *node, what string, p papers, alpn ...string) {
 	_ = conn.SetDeadline(time.Now().Add(5 * time.Second))
 	_, _ = conn.Write([]byte{1, 0, 0})
 	if _, err = io.ReadFull(conn, make([]byte, 1)); err == nil || os.IsTimeout(err) {
-		a.t.Errorf("%s: %s was let in: %v", n.name, what, err)
+		a.t.Errorf("%s: %s was let in: %v", n.Name, what, err)
 	}
 }
 
@@ -189,7 +189,7 @@ func (a *attack) tls(n *node) error {
 	a.refusedTLS(n, "a node for nothing", papers{own, "n2"})
 	a.refusedTLS(n, "a node for HTTP/1.1", papers{own, "n2"}, "http/1.1")
 	old := &tls.Config{MaxVersion: tls.VersionTLS12, InsecureSkipVerify: true, NextProtos: []string{alpnRPC}}
-	if conn, err := tls.Dial("tcp", n.rpc(), old); err == nil {
+	if conn, err := tls.Dial("tcp", n.RPC, old); err == nil {
 		a.keep(conn)
 		return errors.New("it speaks TLS 1.2")
 	}
@@ -326,7 +326,7 @@ func (a *attack) bytes(n *node) error {
 		nil, {0}, {0x16, 3, 1, 0xff, 0xff}, noise(1 << 10), noise(1 << 20), bytes.Repeat([]byte{0xff}, 1<<20),
 		[]byte("GET / HTTP/1.1\r\nHost: x\r\n\r\n"), []byte("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + strings.Repeat("\xff", 4096)),
 	} {
-		for _, addr := range []string{n.rpc(), n.gossip(), n.http()} {
+		for _, addr := range []string{n.RPC, n.Gossip, n.Listen} {
 			if err := a.say("tcp", addr, b); err != nil {
 				return err
 			}
@@ -341,12 +341,12 @@ func (a *attack) gossip(n *node) error {
 	for i := range 300 {
 		b := noise(1 + i*199%1400)
 		b[0] = byte(i) // the kinds of memberlist's messages are small numbers
-		if err := a.say("udp", n.gossip(), b); err != nil {
+		if err := a.say("udp", n.Gossip, b); err != nil {
 			return err
 		}
 	}
-	err := errors.Join(a.say("udp", n.gossip(), noise(60<<10)),
-		a.say("tcp", n.gossip(), append([]byte{6, 0x83}, noise(5<<20)...))) // a push and pull message that is too large
+	err := errors.Join(a.say("udp", n.Gossip, noise(60<<10)),
+		a.say("tcp", n.Gossip, append([]byte{6, 0x83}, noise(5<<20)...))) // a push and pull message that is too large
 	if err != nil {
 		return err
 	}
@@ -356,7 +356,7 @@ func (a *attack) gossip(n *node) error {
 	}
 	for _, keyring := range []func() ([][]byte, error){nil, func() ([][]byte, error) { return [][]byte{bytes.TrimSpace(keys)[:32]}, nil }} {
 		g, err := gossip.Start(gossip.Config{
-			Name: "evil", Bind: a.host + ":0", Join: []string{n.gossip()}, Keyring: keyring,
+			Name: "evil", Bind: a.host + ":0", Join: []string{n.Gossip}, Keyring: keyring,
 			Meta: gossip.Meta{Boot: "evil", RPC: "127.0.0.1:1", Cluster: "mine"},
 		})
 		if err != nil {
@@ -367,7 +367,7 @@ func (a *attack) gossip(n *node) error {
 			defer cancel()
 			for _, m := range g.Members() {
 				if m.Name != "evil" {
-					a.t.Errorf("%s gossips with a stranger of %s", m.Name, n.name)
+					a.t.Errorf("%s gossips with a stranger of %s", m.Name, n.Name)
 				}
 			}
 			return g.Close(ctx)
@@ -383,7 +383,7 @@ func (c closer) Close() error { return c() }
 
 // http sends requests to the API that must be refused.
 func (a *attack) http(n *node) error {
-	base := "http://" + n.http()
+	base := "http://" + n.Listen
 	for _, tc := range []struct {
 		method, path, key string
 		body              io.Reader
@@ -408,17 +408,17 @@ func (a *attack) http(n *node) error {
 		res, err := a.c.http.Do(req)
 		if err != nil {
 			if tc.status != 413 { // the node may close the connection before everything is sent
-				a.t.Errorf("%s: %s %s: %v", n.name, tc.method, tc.path, err)
+				a.t.Errorf("%s: %s %s: %v", n.Name, tc.method, tc.path, err)
 			}
 			continue
 		}
 		_, _ = io.Copy(io.Discard, res.Body)
 		_ = res.Body.Close()
 		if res.StatusCode != tc.status {
-			a.t.Errorf("%s: %s %s: HTTP %d instead of %d", n.name, tc.method, tc.path, res.StatusCode, tc.status)
+			a.t.Errorf("%s: %s %s: HTTP %d instead of %d", n.Name, tc.method, tc.path, res.StatusCode, tc.status)
 		}
 	}
-	return a.say("tcp", n.http(), []byte("GET / HTTP/1.1\r\nX: "+strings.Repeat("x", 2<<20)+"\r\n\r\n"))
+	return a.say("tcp", n.Listen, []byte("GET / HTTP/1.1\r\nX: "+strings.Repeat("x", 2<<20)+"\r\n\r\n"))
 }
 
 // crowd opens many connections to each port at once. Some send nothing, some send an
@@ -426,7 +426,7 @@ func (a *attack) http(n *node) error {
 func (a *attack) crowd() {
 	var all sync.WaitGroup
 	for _, n := range a.c.nodes {
-		for _, addr := range []string{n.rpc(), n.gossip(), n.http()} {
+		for _, addr := range []string{n.RPC, n.Gossip, n.Listen} {
 			for i := range 200 {
 				all.Go(func() {
 					conn, err := net.Dial("tcp", addr)

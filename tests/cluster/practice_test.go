@@ -27,11 +27,11 @@ func (c *cluster) practiseAsDocumented() {
 	}
 	dir := t.TempDir()
 	must(t, os.Symlink(n.Binary, filepath.Join(dir, "grantd")))
-	ours := strings.NewReplacer("grantd-data/kek.json", n.kek, "127.0.0.1:8520", process.FreeAddr(t), "grantd serve", "exec grantd serve")
+	ours := strings.NewReplacer("grantd-data/kek.json", n.KEK, "127.0.0.1:8520", process.FreeAddr(t), "grantd serve", "exec grantd serve")
 	command := func(block int) *exec.Cmd {
 		cmd := exec.Command("bash", "-ec", ours.Replace(blocks[block][1]))
 		cmd.Dir = dir
-		cmd.Env = append(os.Environ(), "PATH="+dir+":"+os.Getenv("PATH"), "GRANTD_KEY="+c.admin.Reveal(), "GRANTD_ADDR=http://"+n.http())
+		cmd.Env = append(os.Environ(), "PATH="+dir+":"+os.Getenv("PATH"), "GRANTD_KEY="+c.admin.Reveal(), "GRANTD_ADDR=http://"+n.Listen)
 		return cmd
 	}
 	if out, err := command(0).CombinedOutput(); err != nil {
@@ -40,7 +40,7 @@ func (c *cluster) practiseAsDocumented() {
 	ctx, cancel := context.WithTimeout(t.Context(), startTimeout)
 	defer cancel()
 	serve := command(1)
-	serve.Env = append(serve.Env, "GRANTD_LOG_FORMAT=json", "GRANTD_CLUSTER_SHARDS="+strconv.Itoa(n.shards))
+	serve.Env = append(serve.Env, "GRANTD_LOG_FORMAT=json", "GRANTD_CLUSTER_SHARDS="+strconv.Itoa(n.Shards))
 	practice, err := process.Start(ctx, serve, process.ServingAddr)
 	must(t, err)
 	if out, err := command(2).CombinedOutput(); err != nil || !strings.Contains(string(out), "is not tried before grantd takeover") {

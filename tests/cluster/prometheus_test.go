@@ -45,7 +45,7 @@ func (c *cluster) monitor() prometheus {
 	must(c.t, os.WriteFile(c.path("rules.yml"), []byte(rules), 0o600))
 	var targets []string
 	for _, n := range c.nodes {
-		targets = append(targets, n.http())
+		targets = append(targets, n.Listen)
 	}
 	must(c.t, os.WriteFile(c.path("prometheus.yml"), fmt.Appendf(nil, `global: {scrape_interval: 1s, evaluation_interval: 1s}
 rule_files: [rules.yml]

@@ -65,14 +65,14 @@ func TestProxiedRequestsOutliveTheOwner(t *testing.T) {
 			_ = call.out.Close()
 		}()
 		if got, err := io.ReadAll(call.in); err != nil || string(got) != "before\nafter\n" {
-			t.Errorf("%s passed on %q, %v", others[i].name, got, err)
+			t.Errorf("%s passed on %q, %v", others[i].Name, got, err)
 		}
 	}
 	// A replica has the token for further requests.
 	for _, n := range others {
 		res, err := (&http.Client{Transport: n.api().Proxy(account.name)}).Get(api.URL)
 		if err != nil || res.StatusCode != http.StatusOK {
-			t.Errorf("%s, after the owner was killed: %v", n.name, err)
+			t.Errorf("%s, after the owner was killed: %v", n.Name, err)
 			continue
 		}
 		_ = res.Body.Close()
@@ -135,10 +135,10 @@ func TestFollowersProxyWithTheirOwnTokens(t *testing.T) {
 			for _, n := range c.nodes {
 				authorization, err := proxy(n)
 				if err == nil && authorization != token {
-					t.Fatalf("%s has sent the old token to the API", n.name)
+					t.Fatalf("%s has sent the old token to the API", n.Name)
 				}
 				if !done(err) {
-					return fmt.Errorf("%s: %w", n.name, err)
+					return fmt.Errorf("%s: %w", n.Name, err)
 				}
 			}
 			return nil
@@ -181,7 +181,7 @@ func TestTokensOfAReplicaAreMarkedOnEveryRoute(t *testing.T) {
 				return fmt.Errorf("the token is marked: %v, %w", token.Replica, err)
 			}
 			for _, route := range []string{"/v1/authz/", "/v1/proxy/"} {
-				req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "http://"+last.http()+route+account, nil)
+				req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "http://"+last.Listen+route+account, nil)
 				must(t, err)
 				req.Header.Set("Authorization", "Bearer "+c.admin.Reveal())
 				res, err := http.DefaultClient.Do(req)

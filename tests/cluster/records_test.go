@@ -272,7 +272,7 @@ func (w write) linkOf(user string) (reader, error) {
 	return func(n *node) error {
 		browser := httpbrowser.New(n.c.http.Transport)
 		browser.StopAt = httpbrowser.AnyRedirect
-		page, err := browser.Open(n.c.t.Context(), "http://"+n.http()+address.Path)
+		page, err := browser.Open(n.c.t.Context(), "http://"+n.Listen+address.Path)
 		if page.Status >= http.StatusBadRequest {
 			return fmt.Errorf("its page has status %d", page.Status)
 		}

@@ -60,7 +60,7 @@ func TestCertificatesAndGossipKeyAreExchangedUnderLoad(t *testing.T) {
 	}
 	for i, n := range c.nodes {
 		if n.Log.Count(0, "node is dead") > 0 {
-			t.Errorf("%s has lost sight of another node", n.name)
+			t.Errorf("%s has lost sight of another node", n.Name)
 		}
 		(&attack{t: t, c: c}).refusedTLS(n, "the old certificate", papers{c.path("old"), "n2"}, alpnRPC)
 		if i == 0 || long() {

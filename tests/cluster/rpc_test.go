@@ -36,7 +36,7 @@ func (n *node) connection(ctx context.Context, p papers, alpn ...string) (*tls.C
 		}
 		conf.Certificates = []tls.Certificate{pair}
 	}
-	raw, err := (&net.Dialer{}).DialContext(ctx, "tcp", n.rpc())
+	raw, err := (&net.Dialer{}).DialContext(ctx, "tcp", n.RPC)
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +89,7 @@ func codeOf(err error) rpcpb.Code {
 
 func (c *cluster) node(name string) *node {
 	for _, n := range c.nodes {
-		if n.name == name {
+		if n.Name == name {
 			return n
 		}
 	}

@@ -79,7 +79,7 @@ func (c *cluster) rpcClient() *client.RPC {
 		CA: filepath.Join(c.certs, "ca.pem"), Cert: filepath.Join(c.certs, "client-billing.pem"), Key: filepath.Join(c.certs, "client-billing-key.pem"),
 	}
 	for _, n := range c.nodes {
-		options.Nodes = append(options.Nodes, n.rpc())
+		options.Nodes = append(options.Nodes, n.RPC)
 	}
 	service, err := client.NewRPC(c.admin, options)
 	must(c.t, err)

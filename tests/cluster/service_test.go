@@ -58,18 +58,18 @@ func TestServiceBesideTheClusterGetsWhatItsKeyMay(t *testing.T) {
 			must(t, err)
 			m, err := as(key, tokenOf(toRef(ref.Tenant, ref.ID)))
 			if err != nil || c.grantOf(wire.Token{AccessToken: wire.Secret(m.GetToken().GetSecret())}) != a.grant {
-				t.Errorf("%s: token of %s: %v", n.name, a.name, err)
+				t.Errorf("%s: token of %s: %v", n.Name, a.name, err)
 				continue
 			}
 			before := m.GetToken().GetGeneration()
 			m, err = as(key, &rpcpb.Request{Kind: &rpcpb.Request_Refresh{Refresh: &rpcpb.RefreshRequest{Ref: toRef(ref.Tenant, ref.ID), Stale: &before}}})
 			if err != nil || m.GetAccount().GetGeneration() <= before {
-				t.Errorf("%s: refresh of %s: %v", n.name, a.name, err)
+				t.Errorf("%s: refresh of %s: %v", n.Name, a.name, err)
 			}
 		}
 		list := &rpcpb.Request{Kind: &rpcpb.Request_List{List: &rpcpb.ListRequest{Limit: 10}}}
 		if m, err := as(writer, list); err != nil || len(m.GetPage().GetAccounts()) != len(accounts) {
-			t.Errorf("%s: a list has %d accounts: %v", n.name, len(m.GetPage().GetAccounts()), err)
+			t.Errorf("%s: a list has %d accounts: %v", n.Name, len(m.GetPage().GetAccounts()), err)
 		}
 		part, err := as(limited, &rpcpb.Request{Kind: &rpcpb.Request_List{List: &rpcpb.ListRequest{Limit: 2, After: after}}})
 		must(t, err)
@@ -107,14 +107,14 @@ func TestServiceBesideTheClusterGetsWhatItsKeyMay(t *testing.T) {
 			"something newer":            {key, ofNewerVersion(), rpcpb.Code_CODE_UNIMPLEMENTED},
 		} {
 			if _, err := as(tc.key, tc.req); codeOf(err) != tc.code {
-				t.Errorf("%s: %s: %v instead of %s", n.name, what, err, tc.code)
+				t.Errorf("%s: %s: %v instead of %s", n.Name, what, err, tc.code)
 			}
 		}
 		stranger := n.actors(t, papers{c.path("foreign"), "client-billing"})
 		req := tokenOf(a0)
 		req.ApiKey = []byte(key.Reveal())
 		if _, err := ask(stranger, req); err == nil || codeOf(err) != rpcpb.Code_CODE_UNSPECIFIED {
-			t.Errorf("%s: a foreign certificate with a good key: %v", n.name, err)
+			t.Errorf("%s: a foreign certificate with a good key: %v", n.Name, err)
 		}
 	}
 	if len(listed) != len(accounts) || after != nil {

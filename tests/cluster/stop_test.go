@@ -28,7 +28,7 @@ func TestNoRequestFailsWhenNodesAreStopped(t *testing.T) {
 		mark := n.Log.Mark()
 		n.stop()
 		if moved := n.Log.Count(mark, `"msg":"placement"`, `"step":"transfer"`); moved < shards/len(c.nodes) {
-			t.Errorf("%s handed over %d shards before it went, and owned %d", n.name, moved, shards/len(c.nodes))
+			t.Errorf("%s handed over %d shards before it went, and owned %d", n.Name, moved, shards/len(c.nodes))
 		}
 		l.passes(200)
 		for _, m := range c.running() {

@@ -64,10 +64,10 @@ func TestLostNodesThatReturnEndNoGrant(t *testing.T) {
 
 	left.Binary = now
 	fresh := c.path("restored")
-	if out, err := exec.CommandContext(t.Context(), now, "restore", left.dataDir, "--data", fresh, "--kek", "file://"+left.kek).CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(t.Context(), now, "restore", left.DataDir, "--data", fresh, "--kek", "file://"+left.KEK).CombinedOutput(); err != nil {
 		t.Fatalf("restore: %v\n%s", err, out)
 	}
-	left.dataDir = fresh
+	left.DataDir = fresh
 	behind := c.behind(accounts, had)
 	asked := c.provider.Report().Requests
 	left.start()
@@ -85,12 +85,12 @@ func TestLostNodesThatReturnEndNoGrant(t *testing.T) {
 	returned := []*refusal{lost[0].refused(), lost[1].refused()}
 	for i, words := range []string{reason, "this cluster has a successor"} {
 		if why := returned[i].why(); !strings.Contains(why, words) {
-			t.Errorf("%s ends with: %s", lost[i].name, why)
+			t.Errorf("%s ends with: %s", lost[i].Name, why)
 		}
 	}
 	c.eventually("a repeated takeover names the node that was told to end", func() error {
 		took, err := left.api().TakeOver(t.Context())
-		if err == nil && !slices.Contains(took.Ended, lost[1].name) {
+		if err == nil && !slices.Contains(took.Ended, lost[1].Name) {
 			err = fmt.Errorf("%+v", took)
 		}
 		return err

@@ -20,7 +20,7 @@ func TestRepeatedTakeoverNamesOldNodesThatRun(t *testing.T) {
 	run := func(status int, args ...string) string {
 		t.Helper()
 		cmd := exec.CommandContext(t.Context(), restored.Binary, args...)
-		cmd.Env = append(os.Environ(), "GRANTD_KEY="+c.admin.Reveal(), "GRANTD_ADDR=http://"+restored.http())
+		cmd.Env = append(os.Environ(), "GRANTD_KEY="+c.admin.Reveal(), "GRANTD_ADDR=http://"+restored.Listen)
 		out, err := cmd.CombinedOutput()
 		if cmd.ProcessState.ExitCode() != status {
 			t.Fatalf("grantd %s: %v, want exit status %d\n%s", args[0], err, status, out)
@@ -31,8 +31,8 @@ func TestRepeatedTakeoverNamesOldNodesThatRun(t *testing.T) {
 	for _, n := range c.nodes {
 		n.kill()
 	}
-	restored.alone, restored.dataDir = true, c.path("restored")
-	run(0, "restore", c.path("backup.grantd"), "--data", restored.dataDir, "--kek", "file://"+restored.kek)
+	restored.Alone, restored.DataDir = true, c.path("restored")
+	run(0, "restore", c.path("backup.grantd"), "--data", restored.DataDir, "--kek", "file://"+restored.KEK)
 	restored.start()
 	c.eventually("the copy is ready", restored.ready)
 	run(0, "takeover")
@@ -40,7 +40,7 @@ func TestRepeatedTakeoverNamesOldNodesThatRun(t *testing.T) {
 
 	start(old...)
 	for _, n := range old {
-		c.eventually("the old "+n.name+" is ready", n.ready)
+		c.eventually("the old "+n.Name+" is ready", n.ready)
 	}
 	if said := run(1, "takeover"); !strings.Contains(said, "an answer comes from n1, n2. Stop these nodes") {
 		t.Errorf("beside old nodes, takeover says: %s", said)

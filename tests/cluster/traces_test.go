@@ -94,7 +94,7 @@ func (s *traces) child(traceID string, parent []byte, node, name string) (span, 
 func (c *cluster) checkTraces(s *traces, asked, owner *node, account string) {
 	c.t.Helper()
 	const traceID, caller = "4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7"
-	req, err := http.NewRequest(http.MethodGet, "http://"+asked.http()+"/v1/accounts/"+account+"/token?min_ttl=2h", nil)
+	req, err := http.NewRequest(http.MethodGet, "http://"+asked.Listen+"/v1/accounts/"+account+"/token?min_ttl=2h", nil)
 	must(c.t, err)
 	req.Header.Set("Authorization", "Bearer "+c.admin.Reveal())
 	req.Header.Set("Traceparent", "00-"+traceID+"-"+caller+"-01")
@@ -102,13 +102,13 @@ func (c *cluster) checkTraces(s *traces, asked, owner *node, account string) {
 	must(c.t, err)
 	defer res.Body.Close()
 	if res.StatusCode != http.StatusOK {
-		c.t.Fatalf("%s answers %s", asked.name, res.Status)
+		c.t.Fatalf("%s answers %s", asked.Name, res.Status)
 	}
 	parent, err := hex.DecodeString(caller)
 	must(c.t, err)
 	find := func(n *node, name string) (id []byte) {
 		c.eventually("the span arrives", func() error {
-			sp, err := s.child(traceID, parent, n.name, name)
+			sp, err := s.child(traceID, parent, n.Name, name)
 			id = sp.GetSpanId()
 			return err
 		})

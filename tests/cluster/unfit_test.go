@@ -29,21 +29,21 @@ func TestNoNodeIsSetAsideUntilAllAreUpgraded(t *testing.T) {
 	must(t, os.Remove(disk))
 	n2.awaitCondition(n1, "", false)
 	m.settled()
-	if said, err := n2.drain(n1.name); err == nil || !strings.Contains(said, "node n3 runs an earlier version") {
+	if said, err := n2.drain(n1.Name); err == nil || !strings.Contains(said, "node n3 runs an earlier version") {
 		t.Errorf("a drain before the last upgrade: %v, %s", err, said)
 	}
 
 	m.upgrade(n3)
 	l := m.load(accounts, m.nodes, 4, always)
-	if said, err := n1.drain(n1.name); err != nil {
+	if said, err := n1.drain(n1.Name); err != nil {
 		t.Fatalf("%v, %s", err, said)
 	}
 	n3.awaitCondition(n1, wire.UnfitDrained, true)
-	if said, err := n1.drain(n2.name); err == nil || !strings.Contains(said, "majority") {
+	if said, err := n1.drain(n2.Name); err == nil || !strings.Contains(said, "majority") {
 		t.Errorf("a second drain: %v, %s", err, said)
 	}
 	l.passes(200)
-	if said, err := n1.drain("--undo", n1.name); err != nil {
+	if said, err := n1.drain("--undo", n1.Name); err != nil {
 		t.Fatalf("%v, %s", err, said)
 	}
 	m.settled()
@@ -54,7 +54,7 @@ func TestNoNodeIsSetAsideUntilAllAreUpgraded(t *testing.T) {
 // drain runs grantd cluster drain against the node.
 func (n *node) drain(args ...string) (said string, err error) {
 	cmd := exec.CommandContext(n.c.t.Context(), n.Binary, append([]string{"cluster", "drain"}, args...)...)
-	cmd.Env = append(os.Environ(), "GRANTD_KEY="+n.c.admin.Reveal(), "GRANTD_ADDR=http://"+n.http())
+	cmd.Env = append(os.Environ(), "GRANTD_KEY="+n.c.admin.Reveal(), "GRANTD_ADDR=http://"+n.Listen)
 	out, err := cmd.CombinedOutput()
 	return string(out), err
 }
@@ -62,13 +62,13 @@ func (n *node) drain(args ...string) (said string, err error) {
 // awaitCondition waits until the node reports another node as unfit for a cause, or as fit if that is empty.
 func (n *node) awaitCondition(other *node, cause string, isAside bool) {
 	n.c.t.Helper()
-	n.c.eventually(fmt.Sprintf("%s is unfit for the cause %q, set aside: %v", other.name, cause, isAside), func() error {
+	n.c.eventually(fmt.Sprintf("%s is unfit for the cause %q, set aside: %v", other.Name, cause, isAside), func() error {
 		seen, err := n.api().Cluster(n.c.t.Context())
 		if err != nil {
 			return err
 		}
-		if !slices.ContainsFunc(seen.Nodes, func(s wire.Node) bool { return s.ID == other.name && s.Unfit == cause && s.SetAside == isAside }) {
-			return fmt.Errorf("%s sees %+v", n.name, seen.Nodes)
+		if !slices.ContainsFunc(seen.Nodes, func(s wire.Node) bool { return s.ID == other.Name && s.Unfit == cause && s.SetAside == isAside }) {
+			return fmt.Errorf("%s sees %+v", n.Name, seen.Nodes)
 		}
 		return nil
 	})

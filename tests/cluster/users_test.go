@@ -54,10 +54,10 @@ func (m *mixed) checkUsersApart(u twoUsers) {
 			return err
 		})
 		for n, want := range map[*node]wire.Code{n1: wire.CodeNotFound, n3: wire.CodeUnauthorized} {
-			m.eventually(fmt.Sprintf("%s answers Bob with %s", n.name, want), func() error {
+			m.eventually(fmt.Sprintf("%s answers Bob with %s", n.Name, want), func() error {
 				_, err := n.Client(u.key).Token(ctx, name, 0)
 				if err == nil {
-					m.t.Fatalf("%s gives Bob the token of %s", n.name, name)
+					m.t.Fatalf("%s gives Bob the token of %s", n.Name, name)
 				}
 				if client.CodeOf(err) == want {
 					return nil
@@ -71,9 +71,9 @@ func (m *mixed) checkUsersApart(u twoUsers) {
 		m.t.Errorf("Bob lists %+v", list.Accounts)
 	}
 	for n, opens := range map[*node]bool{n1: true, n3: false} {
-		m.eventually(fmt.Sprintf("Bob's session and link work at %s: %v", n.name, opens), func() error {
+		m.eventually(fmt.Sprintf("Bob's session and link work at %s: %v", n.Name, opens), func() error {
 			res, err := m.http.Do(&http.Request{
-				URL: &url.URL{Scheme: "http", Host: n.http(), Path: "/v1/session/connections"}, Header: http.Header{"Authorization": {"Bearer " + u.session.Reveal()}},
+				URL: &url.URL{Scheme: "http", Host: n.Listen, Path: "/v1/session/connections"}, Header: http.Header{"Authorization": {"Bearer " + u.session.Reveal()}},
 			})
 			if err != nil {
 				return err

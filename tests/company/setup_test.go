@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/bench/launch"
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/time/retry"
 	"github.com/grantd/grantd/tests/support/authserver"
@@ -110,18 +111,18 @@ func (c *company) startNodes(t *testing.T) {
 	run(t, exec.Command(rig.GrantdBinary(t), "cluster", "init", "--dir", dir, "--public-url", publicURL, "--nodes", "n1=fd00::1,n2=fd00::2,n3=fd00::3"))
 	c.key = process.AdminKey(t, filepath.Join(dir, "shared"))
 	more := fmt.Sprintf(moreSettings, bucketURL, app.ClientID, rig.TempFile(t, app.Secret.Reveal()))
+	var all launch.Cluster
 	for name, n := range c.nodes {
 		written, err := os.ReadFile(filepath.Join(dir, name, "grantd.yaml"))
 		rig.MustDo(t, err)
 		n.Configure(strings.NewReplacer("/etc/grantd", filepath.Join(dir, name), "/var/lib/grantd", n.Dir).Replace(string(written)) + more)
-		cmd := n.Command("GRANTD_HTTP_LISTEN=[::]:8420", "GRANTD_HTTP_TLS_CERT="+certificateFile, "GRANTD_HTTP_TLS_KEY="+keyFile,
+		n.Env = append(slices.Clone(n.Env), "GRANTD_HTTP_LISTEN=[::]:8420", "GRANTD_HTTP_TLS_CERT="+certificateFile, "GRANTD_HTTP_TLS_KEY="+keyFile,
 			"GRANTD_HTTP_TRUSTED_PROXIES=10.0.0.254,fd00::254", "GRANTD_CLUSTER_SHARDS=6")
-		rig.MustDo(t, n.Launch(t.Context(), at(t, name, cmd), name+":8420"))
+		n.Wrap = func(cmd *exec.Cmd) *exec.Cmd { return at(t, name, cmd) }
 		n.URL, n.HTTP.Transport = "https://"+name+":8420", &http.Transport{TLSClientConfig: nodeTLS()}
+		all = append(all, n.Node)
 	}
-	for _, n := range c.nodes {
-		eventually(t, func() error { return n.Ready(t.Context()) })
-	}
+	rig.MustDo(t, all.Start(t.Context()))
 }
 
 func nodeTLS() *tls.Config { return &tls.Config{ServerName: publicHost} }

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/actors"
-	"github.com/grantd/grantd/tests/support/process"
+	"github.com/grantd/grantd/bench/launch"
 )
 
 // cause is a way in which the node is killed. Either it is the name of a point of a
@@ -109,7 +109,7 @@ func (tr *trial) dieOf(why cause) {
 		}
 		err = tr.used(ctx)
 	}
-	if !process.WasKilled(err) && !errors.Is(err, errTimeToDie) {
+	if !launch.WasKilled(err) && !errors.Is(err, errTimeToDie) {
 		tr.t.Fatalf("the node was to die of %q: %v", why, err)
 	}
 	tr.recordDeath(why)

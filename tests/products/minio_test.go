@@ -5,6 +5,7 @@ import (
 	"net/url"
 	"strings"
 
+	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/tests/support/rig"
 	"github.com/grantd/grantd/wire"
 )
@@ -95,6 +96,6 @@ func signsForS3(r *run) {
 	r.call(r.first, "/reports/c.csv").Find("(NoSuchKey)")
 	r.do("upload 16 MiB through the proxy", func() {
 		unrecorded := bearer(r.node.Key) + "\n" + driverHeader + ": 1"
-		send(r.T, r.node.HTTP, unrecorded, "PUT", r.proxyURL(r.first)+"/reports/large", strings.Repeat("a", 16<<20)).ok()
+		send(r.T, httpbrowser.New(r.node.HTTP.Transport), unrecorded, "PUT", r.proxyURL(r.first)+"/reports/large", strings.Repeat("a", 16<<20)).ok()
 	})
 }

@@ -4,15 +4,15 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net"
-	"os"
 	"path/filepath"
 	"slices"
-	"strings"
+
+	"github.com/grantd/grantd/bench/launch"
 )
 
-// Addresses returns unused addresses of this machine for TCP and UDP. Their ports are
+// lowPorts returns unused addresses of this machine for TCP and UDP. Their ports are
 // below those that the system assigns.
-func Addresses(count int) []string {
+func lowPorts(count int) []string {
 	var free []string
 	for len(free) < count {
 		addr := fmt.Sprint("127.0.0.1:", 22000+rand.IntN(10000))
@@ -33,26 +33,21 @@ func Addresses(count int) []string {
 	return free
 }
 
-// Configurations returns the configurations of nodes below dir. Each node has three
-// addresses: for the API, gossip and RPC. Its data is in data/NAME. The nodes of a
-// cluster share the folder certs. If that does not exist, there is a single node.
-func Configurations(dir string, names, addrs []string) []string {
-	_, alone := os.Stat(filepath.Join(dir, "certs"))
-	var all, join []string
-	for i := range names {
-		join = append(join, addrs[3*i+1])
+// Configs returns the configurations of nodes at free ports. Each has its data and its keys in dir/data/NAME.
+// The nodes of a cluster need the folder dir/certs.
+func Configs(dir string, names []string, cluster bool) []launch.Config {
+	var addrs []launch.Addresses
+	for three := range slices.Chunk(lowPorts(3*len(names)), 3) {
+		addrs = append(addrs, launch.Addresses{Listen: three[0], Gossip: three[1], RPC: three[2]})
 	}
-	for i, name := range names {
-		text := fmt.Sprintf("node: {name: %s, data_dir: %q}\nhttp: {listen: %q}\nlog: {level: info, format: json}\noutgoing: {allow: [127.0.0.1]}\n",
-			name, filepath.Join(dir, "data", name), addrs[3*i])
-		if alone != nil {
-			text += fmt.Sprintf("cluster: {shards: %d}\n", Shards)
-		} else {
-			at := func(file string) string { return filepath.Join(dir, "certs", file) }
-			text += fmt.Sprintf("cluster:\n  gossip: %q\n  rpc: %q\n  join: [%s]\n  bootstrap_expect: %d\n  shards: %d\n  gossip_key: %q\n  tls: {ca: %q, cert: %q, key: %q}\n",
-				addrs[3*i+1], addrs[3*i+2], strings.Join(join, ", "), len(names), Shards, at("gossip.key"), at("ca.pem"), at(name+".pem"), at(name+"-key.pem"))
-		}
-		all = append(all, text)
+	configs := launch.NewConfigs(dir, names, addrs)
+	for i := range configs {
+		c := &configs[i]
+		c.Alone = !cluster
+		c.DataDir = filepath.Join(dir, "data", c.Name)
+		c.KEK, c.AdminKeyFile = "", ""
+		c.Shards = Shards
+		c.Settings = map[string]any{"log.level": "info", "log.format": "json", "outgoing.allow": []string{"127.0.0.1"}}
 	}
-	return all
+	return configs
 }

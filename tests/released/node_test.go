@@ -1,8 +1,6 @@
 package released
 
 import (
-	"crypto/rand"
-	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -14,8 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/bench/launch"
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/cluster/link/issue"
 	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/wire"
 )
@@ -25,89 +23,56 @@ const patience = 2 * time.Minute
 
 // opened is a copy of released data with nodes of this version running on it.
 type opened struct {
-	t     *testing.T
-	l     *List
-	dir   string
-	addrs []string // three for each node
-	nodes []*process.Grantd
+	t       *testing.T
+	l       *List
+	dir     string
+	configs []launch.Config
+	all     launch.Cluster
+	nodes   []*process.Grantd
 }
 
 // open unpacks data and starts its nodes. They are stopped when t ends.
 func open(t *testing.T, l *List, data string) *opened {
 	t.Helper()
 	o := &opened{t: t, l: l}
-	o.prepare()
+	o.prepare(len(l.Nodes) > 1)
 	must(t, Unpack(data, filepath.Join(o.dir, "data")))
-	if len(l.Nodes) > 1 {
-		o.certify()
-	}
 	o.start()
 	return o
 }
 
 // prepare gives the nodes a folder and addresses. It stops them at the end of the test.
-func (o *opened) prepare() {
-	o.dir, o.addrs = o.t.TempDir(), Addresses(3*len(o.l.Nodes))
-	for _, name := range o.l.Nodes {
+func (o *opened) prepare(cluster bool) {
+	o.t.Helper()
+	o.dir = o.t.TempDir()
+	o.configs = Configs(o.dir, o.l.Nodes, cluster)
+	for _, config := range o.configs {
 		// The data may be years old, and no load balancer has to notice a stop.
-		o.nodes = append(o.nodes, process.NewGrantd(o.t, name, "GRANTD_AUDIT_KEEP=87600h", "GRANTD_HTTP_DRAIN=0s"))
+		n := process.NewGrantd(o.t, config.Name, "GRANTD_AUDIT_KEEP=87600h", "GRANTD_HTTP_DRAIN=0s")
+		must(o.t, n.Apply(config))
+		o.nodes = append(o.nodes, n)
+		o.all = append(o.all, n.Node)
+	}
+	if cluster { // The original certificates have expired, and are not part of the data.
+		o.certify("node", o.l.Nodes...)
 	}
 }
 
-// certify creates certificates for the nodes. The original ones have expired, and are not
-// part of the data.
-func (o *opened) certify() {
+func (o *opened) certify(role string, names ...string) {
 	o.t.Helper()
-	now := time.Now()
-	ca, err := issue.New(now.Add(-time.Hour), now.Add(24*time.Hour))
-	must(o.t, err)
-	key := make([]byte, 32)
-	_, _ = rand.Read(key) // never fails
-	files := map[string][]byte{"ca.pem": ca.Pair().Cert, "gossip.key": []byte(base64.StdEncoding.EncodeToString(key))}
-	for _, name := range o.l.Nodes {
-		pair, err := ca.Node(name, now.Add(-time.Hour), now.Add(24*time.Hour))
-		must(o.t, err)
-		files[name+".pem"], files[name+"-key.pem"] = pair.Cert, pair.Key
-	}
-	service, err := ca.Client("program", now.Add(-time.Hour), now.Add(24*time.Hour))
-	must(o.t, err)
-	files["client-program.pem"], files["client-program-key.pem"] = service.Cert, service.Key
-	must(o.t, os.Mkdir(filepath.Join(o.dir, "certs"), 0o700))
-	for name, b := range files {
-		must(o.t, os.WriteFile(filepath.Join(o.dir, "certs", name), b, 0o600))
-	}
+	must(o.t, launch.Certs(o.t.Context(), o.nodes[0].Binary, filepath.Join(o.dir, "certs"), role, names...))
 }
 
 // start starts all nodes and waits until they are ready.
 func (o *opened) start() {
 	o.t.Helper()
-	for i, text := range Configurations(o.dir, o.l.Nodes, o.addrs) {
-		n := o.nodes[i]
-		n.Configure(text)
-		must(o.t, n.Launch(o.t.Context(), n.Command(), o.addrs[3*i]))
-	}
-	for i, name := range o.l.Nodes {
-		eventually(o.t, patience, name+" is ready", func() error {
-			if !o.nodes[i].Running() {
-				o.t.Fatalf("%s has exited by itself", name)
-			}
-			return o.nodes[i].Ready(o.t.Context())
-		})
-	}
+	must(o.t, o.all.Start(o.t.Context()))
 }
 
 // stop ends all nodes in order.
 func (o *opened) stop() {
 	o.t.Helper()
-	for _, n := range o.nodes {
-		n.HTTP.CloseIdleConnections()
-		must(o.t, n.Signal(syscall.SIGTERM))
-	}
-	for i, n := range o.nodes {
-		if err := n.Process().Stop(); err != nil {
-			o.t.Errorf("%s did not end well after SIGTERM: %v", o.l.Nodes[i], err)
-		}
-	}
+	must(o.t, o.all.Stop(syscall.SIGTERM))
 }
 
 // get requests a path from a node, with a key of the list.

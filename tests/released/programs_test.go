@@ -39,8 +39,8 @@ func versions(t *testing.T) []string {
 func fresh(t *testing.T) *opened {
 	t.Helper()
 	o := &opened{t: t, l: &List{Nodes: []string{"n1"}, Keys: map[string]string{}}}
-	o.prepare()
-	o.certify()
+	o.prepare(true)
+	o.certify("client", "program")
 	o.start()
 	key, err := os.ReadFile(filepath.Join(o.dir, "data", "n1", "admin.key"))
 	must(t, err)
@@ -62,7 +62,7 @@ func TestReleasedProgramsCompileAndRun(t *testing.T) {
 			grant, err := provider.NewGrant("demo-basic", "ada", []string{"profile"})
 			must(t, err)
 			cmd := exec.Command(program)
-			cmd.Env = append(os.Environ(), "GRANTD_ADDR=http://"+o.addrs[0], "GRANTD_KEY="+o.l.Keys["admin"], "RPC_ADDR="+o.addrs[2], "CERTS="+filepath.Join(o.dir, "certs"),
+			cmd.Env = append(os.Environ(), "GRANTD_ADDR=http://"+o.configs[0].Listen, "GRANTD_KEY="+o.l.Keys["admin"], "RPC_ADDR="+o.configs[0].RPC, "CERTS="+filepath.Join(o.dir, "certs"),
 				"PROVIDER="+base, "ACCESS_TOKEN="+grant.AccessToken.Reveal(), "REFRESH_TOKEN="+grant.RefreshToken.Reveal())
 			if out, err := cmd.CombinedOutput(); err != nil {
 				t.Errorf("%v\n%s", err, out)

@@ -94,7 +94,7 @@ func write(ctx context.Context, commit string) (err error) {
 // are parked after the first attempt, not after three days.
 var parkedAfter = [2]string{"cmp.Or(p.GiveUpAfter, 72*time.Hour)", "cmp.Or(p.GiveUpAfter, time.Second)"}
 
-// build builds the programs of a commit into dir, and stores in folder what can be read
+// build builds the program of a commit into dir, and stores in folder what can be read
 // from its sources.
 func build(ctx context.Context, commit, dir, folder string) (err error) {
 	tree := filepath.Join(dir, "tree")
@@ -121,9 +121,7 @@ func build(ctx context.Context, commit, dir, folder string) (err error) {
 	if err := os.WriteFile(decide, bytes.Replace(source, []byte(parkedAfter[0]), []byte(parkedAfter[1]), 1), 0o644); err != nil {
 		return err
 	}
-	return errors.Join(
-		run(ctx, tree, "go", "build", "-buildvcs=false", "-tags", "failpoints", "-o", filepath.Join(dir, "grantd"), "./cmd/node"),
-		run(ctx, tree, "go", "build", "-buildvcs=false", "-o", filepath.Join(dir, "certs"), "./scripts/certs"))
+	return run(ctx, tree, "go", "build", "-buildvcs=false", "-tags", "failpoints", "-o", filepath.Join(dir, "grantd"), "./cmd/node")
 }
 
 func run(ctx context.Context, dir, name string, args ...string) error {

@@ -12,10 +12,10 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/grantd/grantd/bench/launch"
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/tests/released"
 	"github.com/grantd/grantd/tests/support/httpbrowser"
-	"github.com/grantd/grantd/tests/support/process"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -26,10 +26,9 @@ type world struct {
 	ctx      context.Context
 	dir      string
 	programs string
-	nodes    []*process.Process
+	nodes    launch.Cluster
 	names    []string
-	addrs    []string // three for each node
-	addr     string   // of the first node's API
+	addr     string // of the first node's API
 	admin    string
 	err      error
 }
@@ -40,8 +39,9 @@ func (w *world) path(parts ...string) string {
 
 // newWorld starts nodes and waits until all of them are ready.
 func newWorld(ctx context.Context, dir, programs string, names []string, cluster bool) (*world, error) {
-	w := &world{ctx: ctx, dir: dir, programs: programs, names: names, addrs: released.Addresses(3 * len(names))}
-	w.addr = w.addrs[0]
+	w := &world{ctx: ctx, dir: dir, programs: programs, names: names}
+	configs := released.Configs(dir, names, cluster)
+	w.addr = configs[0].Listen
 	if err := os.MkdirAll(w.path("control"), 0o700); err != nil {
 		return nil, err
 	}
@@ -50,15 +50,17 @@ func newWorld(ctx context.Context, dir, programs string, names []string, cluster
 			return nil, err
 		}
 	}
-	for i, text := range released.Configurations(w.dir, names, w.addrs) {
-		if err := os.WriteFile(w.path(names[i]+".yaml"), []byte(text), 0o600); err != nil {
+	for _, config := range configs {
+		n := &launch.Node{Name: config.Name, Binary: filepath.Join(programs, "grantd"), Dir: w.path(config.Name), Env: []string{"GRANTD_TEST_CONTROL=" + w.path("control")}}
+		if err := errors.Join(os.MkdirAll(n.Dir, 0o700), n.Apply(config)); err != nil {
 			return nil, err
 		}
+		w.nodes = append(w.nodes, n)
 	}
 	w.start()
-	key, err := os.ReadFile(w.path("data", names[0], "admin.key"))
+	key, err := launch.ReadAdminKey(configs[0].DataDir)
 	w.note(err)
-	w.admin = strings.TrimSpace(string(key))
+	w.admin = key.Reveal()
 	w.Client = w.as(w.admin)
 	if w.err != nil {
 		w.kill()
@@ -68,34 +70,12 @@ func newWorld(ctx context.Context, dir, programs string, names []string, cluster
 }
 
 // start starts all nodes and waits until they are ready.
-func (w *world) start() {
-	w.nodes = nil
-	for _, name := range w.names {
-		cmd := exec.Command(filepath.Join(w.programs, "grantd"), "serve", "--config", w.path(name+".yaml"))
-		cmd.Env = append(os.Environ(), "GRANTD_TEST_CONTROL="+w.path("control"))
-		p, err := process.Start(w.ctx, cmd, func(string) (string, bool) { return "", true })
-		if err != nil {
-			w.note(err)
-			return
-		}
-		w.nodes = append(w.nodes, p)
-	}
-	for i, name := range w.names {
-		w.await("node "+name, func() error { return ready(w.addrs[3*i]) })
-	}
-}
+func (w *world) start() { w.note(w.nodes.Start(w.ctx)) }
 
 // restart stops all nodes in order, and starts them again.
 func (w *world) restart() {
-	for _, n := range w.nodes {
-		if w.err == nil {
-			w.note(n.Signal(syscall.SIGTERM))
-		}
-	}
-	for _, n := range w.nodes {
-		if w.err == nil {
-			w.note(n.Stop())
-		}
+	if w.err == nil {
+		w.note(w.nodes.Stop(syscall.SIGTERM))
 	}
 	if w.err == nil {
 		w.start()
@@ -105,7 +85,7 @@ func (w *world) restart() {
 // secrets creates what the nodes of a cluster share. The released version's own program
 // creates the certificates. The keys are those that its single node has created.
 func (w *world) secrets() error {
-	if err := run(w.ctx, ".", filepath.Join(w.programs, "certs"), append([]string{"--dir", w.path("certs"), "node"}, w.names...)...); err != nil {
+	if err := launch.Certs(w.ctx, filepath.Join(w.programs, "grantd"), w.path("certs"), "node", w.names...); err != nil {
 		return err
 	}
 	if len(w.names) == 1 {
@@ -124,18 +104,6 @@ func (w *world) secrets() error {
 				return err
 			}
 		}
-	}
-	return nil
-}
-
-func ready(addr string) error {
-	res, err := http.Get("http://" + addr + "/readyz")
-	if err != nil {
-		return err
-	}
-	defer res.Body.Close()
-	if res.StatusCode != http.StatusOK {
-		return fmt.Errorf("readyz is %d", res.StatusCode)
 	}
 	return nil
 }
@@ -214,7 +182,7 @@ func (w *world) dieAnswered(begin func()) {
 	go begin()
 	died := make(chan struct{}, len(w.nodes))
 	for _, n := range w.nodes {
-		go func() { <-n.Ended(); died <- struct{}{} }()
+		go func() { <-n.Process().Ended(); died <- struct{}{} }()
 	}
 	select {
 	case <-died:
@@ -225,19 +193,14 @@ func (w *world) dieAnswered(begin func()) {
 }
 
 // kill ends all nodes that still run, as kill -9 does.
-func (w *world) kill() {
-	for _, n := range w.nodes {
-		_ = n.Signal(os.Kill) // all at once, so that no node takes over from another
-	}
-	for _, n := range w.nodes {
-		_ = n.Stop(os.Kill) // the node was killed, so an error is expected
-	}
-}
+func (w *world) kill() { _ = w.nodes.Stop(os.Kill) }
 
 func (w *world) output() string {
 	var b strings.Builder
-	for i, n := range w.nodes {
-		fmt.Fprintf(&b, "%s:\n%s\n", w.names[i], n.Output())
+	for _, n := range w.nodes {
+		if p := n.Process(); p != nil {
+			fmt.Fprintf(&b, "%s:\n%s\n", n.Name, p.Output())
+		}
 	}
 	return b.String()
 }

@@ -24,7 +24,7 @@ func Isolate(flags ...string) {
 	}
 	// Fetch modules while that is possible. A build reports what is missing.
 	root, _ := checkout()
-	_, _ = goCommand(root, "list", "-deps", "./cmd/grantd", "./scripts/certs")
+	_, _ = goCommand(root, "list", "-deps", "./cmd/grantd")
 	_, _ = goCommand(root, "-C", "tests/support/servers/go", "list", "-deps", "./locals3")
 	panic(syscall.Exec(unshare, slices.Concat([]string{"unshare"}, flags, os.Args), append(os.Environ(), isolatedVariable+"=1")))
 }

@@ -1,6 +1,5 @@
 // Package process helps tests to run programs: it builds or finds them, and skips tests of those
-// that are missing. [program] starts and stops them. [Grantd] is the harness of all suites that run
-// nodes of grantd as processes.
+// that are missing. [program] starts and stops them. [Grantd] ties a node of package launch to a test.
 package process
 
 import (
