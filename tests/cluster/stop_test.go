@@ -19,7 +19,14 @@ func unbegun(err error) bool {
 // use connections that are kept alive.
 func TestNoRequestFailsWhenNodesAreStopped(t *testing.T) {
 	t.Parallel()
-	c := up(t, "n1", "n2", "n3")
+	c := newCluster(t)
+	for _, n := range c.add("n1", "n2", "n3") {
+		if !long() {
+			n.Settings["http.drain"] = "500ms" // No load balancer has to notice the stop.
+		}
+		n.start()
+	}
+	c.settled()
 	c.register()
 	accounts := c.connect("acme", 60)
 	l := c.load(accounts, c.nodes, 16, unbegun)

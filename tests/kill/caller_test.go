@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"math/rand/v2"
+	"os"
 	"slices"
 	"sync"
 	"testing"
@@ -112,9 +113,18 @@ type caller struct {
 	first bool
 }
 
+// callerPause is the shortest time between two turns of a caller, and sets the pace of the test. A long run is
+// slower, so that the node's own timers start more of the refreshes.
+func callerPause() time.Duration {
+	if os.Getenv("KILLS") != "" {
+		return 150 * time.Millisecond
+	}
+	return 40 * time.Millisecond
+}
+
 // run uses the account until the node is dead.
 func (c *caller) run(ctx context.Context) {
-	tick := time.NewTicker(150*time.Millisecond + time.Duration(c.rng.Int64N(int64(300*time.Millisecond))))
+	tick := time.NewTicker(callerPause() + time.Duration(c.rng.Int64N(int64(2*callerPause()))))
 	defer tick.Stop()
 	if c.first && !c.fine(c.account.catchUp(ctx, c.api)) {
 		return

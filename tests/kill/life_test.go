@@ -54,9 +54,10 @@ func schedule(rng *rand.Rand, each int) []cause {
 
 const (
 	// passes is the highest number of times that a node passes a point before it dies
-	// there. longest is the longest life of a node that dies at any time.
-	passes  = 60
-	longest = 1500 * time.Millisecond
+	// there.
+	passes = 60
+	// longestLife is how many of the callers' pauses a node lives at most if it dies at any time.
+	longestLife = 10
 	// journalTime is long enough to write a line of the journal.
 	journalTime = 50 * time.Millisecond
 	// lifeTimeout limits the time until a point was passed often enough.
@@ -94,7 +95,7 @@ func (tr *trial) dieOf(why cause) {
 		snare = &tr.provider.rotated
 	case anyTime:
 		var stop context.CancelFunc
-		ctx, stop = context.WithTimeoutCause(ctx, time.Duration(tr.rng.Int64N(int64(longest))), errTimeToDie)
+		ctx, stop = context.WithTimeoutCause(ctx, time.Duration(tr.rng.Int64N(int64(longestLife*callerPause()))), errTimeToDie)
 		defer stop()
 	case journalled: // while the account waits before its commit, the journal is written
 		env = append(env, fmt.Sprintf("GRANTD_TEST_KILL_AT=%s:%d:%v", actors.PointSettling, n, journalTime))
