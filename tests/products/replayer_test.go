@@ -20,7 +20,7 @@ type replayer struct {
 
 	mu     sync.Mutex
 	events []*event // of the current step, after the last action
-	err    error    // about requests that are not in the recording
+	err    error    // about requests and actions that are not in the recording
 }
 
 // requests returns the events before the next action.
@@ -91,7 +91,11 @@ func (p *replayer) act(action string, _ func() string) (string, error) {
 	}
 	action = p.names.inRequest(action)
 	if action != next.Action {
-		return "", fmt.Errorf("the action is\n%s\nbut the recording has\n%s", action, next.Action)
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		// With an error, the end of the step does not wait for the requests that the action would have caused.
+		p.err = errors.Join(p.err, fmt.Errorf("the action is\n%s\nbut the recording has\n%s", action, next.Action))
+		return "", p.err
 	}
 	return p.names.expand(next.Result, time.Now()), nil
 }
