@@ -92,7 +92,8 @@ func (a *admission) revokeRefused(ctx context.Context, g Grant) (isHandedOver bo
 	revokesOnlyOwn := revocationrules.Of(&a.integration.Entry).RevokesSingleTokens() && !model.RefreshTokenOf(g.Credential).IsZero()
 	return a.revokeUnlessAwaited(ctx, g, func(w *Waiting) bool {
 		isInstall := w.Target == model.Ref{}
-		return g.mayBeSame(w) && !(isInstall && revokesOnlyOwn)
+		isOutOfReach := isInstall && revokesOnlyOwn
+		return g.mayBeSame(w) && !isOutOfReach
 	})
 }
 
