@@ -17,4 +17,6 @@
 // deferred.go keeps a skipped revocation until the grant's last account is disconnected, and late.go finds it then.
 // replaced.go and remembered.go do the same for grants that a reconnect has replaced or a link has refused.
 // discard.go adds the grants that no account has. ports.go has what the package needs from the actors.
+//
+// The scripts in testdata test the decisions, and script_test.go describes their commands.
 package revocation
