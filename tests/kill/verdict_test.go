@@ -115,6 +115,10 @@ func checkEvents(h witness.History, events []model.Event) error {
 	ids := map[string]bool{}
 	for _, l := range h {
 		want, ok := told(l.What)
+		isNextUnverified := len(events) > 0 && events[0].Type == model.EventUnverified && events[0].Generation == l.Generation
+		if l.What == model.WhatImported && isNextUnverified { // Only an import of another grant has an event.
+			want, ok = model.EventUnverified, true
+		}
 		if !ok {
 			continue
 		}

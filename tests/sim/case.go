@@ -235,10 +235,18 @@ var changes = map[model.What]struct {
 	model.WhatUsable:       {model.EventUsable, model.StateActive},
 }
 
+// isEventOfImport reports whether an event announces the new grant of an account that has stayed active.
+func (c *caseReport) isEventOfImport(e model.StoredEvent) bool {
+	hasLine := slices.ContainsFunc(c.Lines, func(l model.NumberedLine) bool {
+		return l.What == model.WhatImported && l.Generation == e.Event.Generation
+	})
+	return e.Event.Type == model.EventUnverified && (hasLine || c.truncated())
+}
+
 // subscribers checks I5: each change of state has its event, in the same order, and there
-// are no other events.
+// are no other events, except those of imports.
 func (c *caseReport) subscribers() {
-	events := c.Events
+	events := slices.DeleteFunc(slices.Clone(c.Events), c.isEventOfImport)
 	var last model.State
 	var lines []model.NumberedLine
 	for _, l := range c.Lines {

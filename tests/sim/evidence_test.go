@@ -134,6 +134,9 @@ func TestEveryBrokenPromiseIsSeen(t *testing.T) {
 		}, "I4: a caller was told"},
 		{"a change without its event", func(_ *Evidence, c *Case) { c.Events = c.Events[:2] }, "I5"},
 		{"an event without its change", func(_ *Evidence, c *Case) { c.Lines = c.Lines[:4] }, "I5"},
+		{"the event of an import without its line", func(_ *Evidence, c *Case) {
+			c.Events = append(c.Events, model.StoredEvent{Event: model.Event{Type: model.EventUnverified, Generation: 5}})
+		}, "I5: the history has"},
 		{"events in another order", func(_ *Evidence, c *Case) { c.Events[0], c.Events[1] = c.Events[1], c.Events[0] }, "I5"},
 		{"one id for two events", func(_ *Evidence, c *Case) { c.Events[1].Event.ID = "e1" }, "I5"},
 		{"an event that the subscriber never got", func(e *Evidence, _ *Case) { e.Messages = e.Messages[:6] }, "I5: the subscriber has not been told of integrated_account:reactivated"},
