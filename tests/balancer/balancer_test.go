@@ -29,7 +29,7 @@ func threeNodes(t *testing.T, calls http.HandlerFunc) (nodes []*balancer.Node, a
 
 func eachProgram(t *testing.T, test func(t *testing.T, program string)) {
 	t.Parallel()
-	for _, program := range Programs {
+	for _, program := range balancer.Programs {
 		t.Run(program, func(t *testing.T) {
 			t.Parallel()
 			test(t, program)
