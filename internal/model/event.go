@@ -64,8 +64,8 @@ const (
 	EventDisconnected EventType = "integrated_account:disconnected"
 	// EventMoved: a consent has moved the account to the event's integration.
 	EventMoved EventType = "integrated_account:moved"
-	// EventUnverified: an active account has accepted a consent that may be another person's. The reason is
-	// [ReasonIdentityUnknown], as in an [EventReactivated] or an [EventMoved] of such a consent.
+	// EventUnverified: an active account has accepted a consent or an import that may be another person's. The
+	// reason is [ReasonIdentityUnknown], as in an [EventReactivated] or an [EventMoved] of such a consent.
 	EventUnverified EventType = "integrated_account:unverified"
 	// EventReassigned: an active account has got another person's credential, or a consent that was allowed to be
 	// anybody's and whose person is unknown.
