@@ -161,7 +161,7 @@ func TestRefreshTokenBesideATokenThatIsRefusedIsNotLost(t *testing.T) {
 			t.Errorf("%s, generation %d with the refresh token of %d, claim %+v", a.State, a.Credential.Generation, a.Credential.RefreshGeneration, a.Claim)
 		}
 		r.faults.set(func(f *faults) { f.refuse = nil })
-		r.ints.mend()
+		r.ints.editAsOperator()
 		time.Sleep(2 * time.Hour)
 		if a := r.get(ref); a.State != model.StateActive || a.Credential.Generation < 2 {
 			t.Errorf("%s %s, generation %d: %v", a.State, a.Reason, a.Credential.Generation, r.whats(ref))

@@ -189,7 +189,7 @@ func TestMendedIntegrationGoesOnAtOnce(t *testing.T) {
 		if !r.provider.RemoveFault(fault) {
 			t.Fatal("the fault is gone already")
 		}
-		r.ints.mend()
+		r.ints.editAsOperator()
 		r.system.Resume("demo")
 		time.Sleep(5 * time.Second)
 		for _, ref := range refs {

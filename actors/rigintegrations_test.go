@@ -116,8 +116,7 @@ func (i *integrations) edit(fn func(*integration.Integration)) {
 	fn(i.in)
 }
 
-// mend is an operator's edit.
-func (i *integrations) mend() {
+func (i *integrations) editAsOperator() {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	i.unshare()

@@ -71,7 +71,7 @@ func (r *rig) connectShared(way sharedWay, tenants int) (p *sharedProvider, refs
 	r.start()
 	r.ints.edit(way.entry)
 	r.ints.edit(func(in *integration.Integration) { in.Entry.URLVariables = map[string]string{"tenant": ""} })
-	r.ints.mend()
+	r.ints.editAsOperator()
 	r.system.Resume("demo")
 	p = &sharedProvider{refused: map[string]int{}}
 	answer := func(variables map[string]string) *model.Failure {
@@ -195,7 +195,7 @@ func TestOnlyAccountComesBackWhenTheIntegrationIsMended(t *testing.T) {
 // editSecret is an edit by the operator that changes the requests to the provider.
 func (r *rig) editSecret() {
 	r.ints.edit(func(in *integration.Integration) { in.ClientID, in.UpdatedAt = in.ClientID+"x", time.Now() })
-	r.ints.mend()
+	r.ints.editAsOperator()
 	r.system.Resume("demo")
 }
 
@@ -370,7 +370,7 @@ func TestOnlyAnEditOfTheLoginSendsARefusedPasswordAgain(t *testing.T) {
 		r.wantState(model.StateNeedsReauth, refs...)
 		for _, name := range []string{"App", "Other app"} {
 			r.ints.edit(func(in *integration.Integration) { in.DisplayName, in.Entry.InputsHelp = name, name })
-			r.ints.mend()
+			r.ints.editAsOperator()
 			r.system.Resume("demo")
 			time.Sleep(10 * time.Second)
 		}

@@ -102,7 +102,7 @@ func TestAccountThatAloneIsRefusedEndsAndComesBackByItself(t *testing.T) {
 	for name, again := range map[string]func(r *rig){
 		"after a while": func(*rig) { time.Sleep(3 * time.Hour) },
 		"as its integration is edited": func(r *rig) {
-			r.ints.mend()
+			r.ints.editAsOperator()
 			r.system.Resume("demo")
 			time.Sleep(5 * time.Second)
 		},
@@ -162,7 +162,7 @@ func TestAccountThatMayRecoverEndsForGoodWithAWordAboutItsGrant(t *testing.T) {
 			t.Errorf("it is %s (%s), and tried again at %v", a.State, a.Reason, a.Schedule.NextRefreshAt)
 		}
 		n := asked()
-		r.ints.mend()
+		r.ints.editAsOperator()
 		r.system.Resume("demo")
 		time.Sleep(time.Hour)
 		if asked() != n {
