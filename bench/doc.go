@@ -6,6 +6,7 @@
 // due, also if all callers were busy then. [Scale] measures what many accounts cost a cluster of grantd.
 //
 //	run.go        the order of everything
+//	order.go      which strategy runs after which
 //	trial.go      one strategy in one scenario, and what is counted
 //	imports.go    how it gets its accounts in time
 //	scenario.go   the scenarios

@@ -102,13 +102,12 @@ func Run(ctx context.Context, c Config) (*Report, error) {
 }
 
 // compare puts all strategies through a scenario. They take turns, so that a slow minute of the machine does not
-// hit all runs of one strategy, and each run begins with the next strategy, so that none is always the first.
+// hit all runs of one strategy.
 func (r *runner) compare(ctx context.Context, s Scenario) (Table, error) {
 	count := len(r.Strategies)
 	results, leftOut := make([][]Result, count), make([]error, count)
 	for run := range r.Runs {
-		for turn := range count {
-			i := (run + turn) % count
+		for _, i := range runOrder(count, run) {
 			if leftOut[i] == nil {
 				switch result, err := r.runTrial(ctx, &s, r.Strategies[i], run); {
 				case errors.Is(err, service.ErrMissing), errors.Is(err, errOmitted):

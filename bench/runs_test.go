@@ -36,14 +36,14 @@ func TestStrategiesTakeTurns(t *testing.T) {
 			return w, nil
 		}}},
 	})
-	if err != nil || order != "abcxbcacab" || last.Done != 11 || last.Total != 12 {
+	if err != nil || order != "abcxbaccba" || last.Done != 11 || last.Total != 12 {
 		t.Fatalf("the order was %s, and the last progress %+v: %v", order, last, err)
 	}
 	table := report.Tables[0]
 	if len(table.Results) != 3 || len(table.LeftOut) != 1 || report.Runs != 3 {
 		t.Fatalf("%+v", report)
 	}
-	if a := table.Results[0]; a.Strategy != "a" || a.PerSecond != 7 || a.Min.PerSecond != 1 || a.Max.PerSecond != 9 || len(a.Runs) != 3 {
+	if a := table.Results[0]; a.Strategy != "a" || a.PerSecond != 6 || a.Min.PerSecond != 1 || a.Max.PerSecond != 10 || len(a.Runs) != 3 {
 		t.Errorf("%+v", a)
 	}
 }
