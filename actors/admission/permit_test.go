@@ -37,13 +37,6 @@ func (n *node) call(work model.Work, tenant string, result error) error {
 	return n.controller.Call(ctx, health.Request{Work: work, Integration: n.crm(), Account: client(tenant)}, func() error { return result })
 }
 
-func causeOf(err error) model.Cause {
-	if why, ok := errors.AsType[*model.Unavailable](err); ok {
-		return why.Cause
-	}
-	return ""
-}
-
 func TestTenantsThatHangLeavePlacesToOthers(t *testing.T) {
 	for name, c := range map[string]struct {
 		worked, hanging []string
@@ -157,7 +150,7 @@ func TestWhichWorkAFailureStops(t *testing.T) {
 				n.call(c.work, fmt.Sprint(i), c.failure)
 			}
 			for _, work := range []model.Work{model.WorkRefresh, model.WorkCheck, model.WorkIntrospection, model.WorkRevocation} {
-				if err := n.call(work, "other", nil); causeOf(err) != c.want[work] {
+				if err := n.call(work, "other", nil); model.CauseOf(err) != c.want[work] {
 					t.Errorf("after %+v of %s, %s gets %v", *c.failure, c.work, work, err)
 				}
 			}
