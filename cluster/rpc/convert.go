@@ -102,6 +102,7 @@ func toAccount(a model.AccountView) *rpcpb.Account {
 		RetryAt: toTime(keyRetryAt(&a.Account)), SecondTryRefused: refusal.SecondTryRefused, LastRetry: refusal.Retries.Last, RetriesSince: toTime(refusal.Retries.Since),
 		RefusalBelievedAt: toTime(refusal.Retries.BelievedAt),
 		SealedProfile:     description.Profile, ProfileKeys: description.Keys,
+		HasRefreshToken: toHasRefreshToken(&a),
 	}
 }
 
@@ -116,12 +117,30 @@ func keyRetryAt(a *model.Account) time.Time {
 
 func fromAccount(a *rpcpb.Account) model.AccountView {
 	return model.AccountView{
-		Account:      fromRecord(a),
-		Wait:         fromWait(a.GetWait()),
-		Replica:      a.GetReplica(),
-		UserUnknown:  a != nil && a.User == nil,
-		RemotePerson: fromIdentityStatus(a),
+		Account:            fromRecord(a),
+		Wait:               fromWait(a.GetWait()),
+		Replica:            a.GetReplica(),
+		UserUnknown:        a != nil && a.User == nil,
+		RemotePerson:       fromIdentityStatus(a),
+		RemoteRefreshToken: fromHasRefreshToken(a),
 	}
+}
+
+func toHasRefreshToken(a *model.AccountView) *bool {
+	if a.RemoteRefreshToken == model.RefreshTokenUnreported {
+		return nil
+	}
+	return new(a.HasRefreshToken())
+}
+
+func fromHasRefreshToken(a *rpcpb.Account) model.RemoteRefreshToken {
+	switch {
+	case a.GetHasRefreshToken():
+		return model.RefreshTokenHeld
+	case a != nil && a.HasRefreshToken == nil:
+		return model.RefreshTokenUnreported
+	}
+	return model.RefreshTokenAsRecorded
 }
 
 func fromIdentityStatus(a *rpcpb.Account) model.RemotePerson {

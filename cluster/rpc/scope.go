@@ -84,6 +84,7 @@ func (v *Services) completeAccounts(ctx context.Context, accounts ...*rpcpb.Acco
 		}
 		v.openProfile(ctx, a)
 		a.OtherGrants, a.GrantId, a.WiderGrantId = nil, nil, nil // They would reveal accounts of other tenants.
+		a.HasRefreshToken = nil
 		if model.State(a.GetState()) == model.StateNeedsReauth {
 			a.Incident = v.IncidentOf(new(fromRecord(a)))
 		}

@@ -12,6 +12,23 @@ type AccountView struct {
 	UserUnknown bool
 	// RemotePerson stands for the person's hashes in a record from another node.
 	RemotePerson RemotePerson
+	// RemoteRefreshToken stands for the sealed refresh token in a record from another node.
+	RemoteRefreshToken RemoteRefreshToken
+}
+
+// RemoteRefreshToken is what another node has reported about the refresh token of an account.
+type RemoteRefreshToken uint8
+
+// The reports about a refresh token.
+const (
+	RefreshTokenAsRecorded RemoteRefreshToken = iota // the account has one only if the record has
+	RefreshTokenHeld                                 // the node has one
+	RefreshTokenUnreported                           // the node has an earlier version, which does not say
+)
+
+// HasRefreshToken is [Account.HasRefreshToken] for a record that may come from another node.
+func (v *AccountView) HasRefreshToken() bool {
+	return v.RemoteRefreshToken == RefreshTokenHeld || v.Account.HasRefreshToken()
 }
 
 // RemotePerson is what another node has reported about the person of an account.

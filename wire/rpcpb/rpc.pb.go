@@ -3709,11 +3709,12 @@ type Account struct {
 	Unusable          *Unusable              `protobuf:"bytes,59,opt,name=unusable,proto3" json:"unusable,omitempty"`                                              // absent: callers can use the account, or the node does not know
 	RefusalBelievedAt *timestamppb.Timestamp `protobuf:"bytes,61,opt,name=refusal_believed_at,json=refusalBelievedAt,proto3" json:"refusal_believed_at,omitempty"` // when a refused retry ended the advice to wait for an incident
 	// For nodes only, which write receipts and reports. The ids are only those of a disconnected account.
-	OtherGrants   []byte `protobuf:"bytes,62,opt,name=other_grants,json=otherGrants,proto3" json:"other_grants,omitempty"` // JSON
-	GrantId       []byte `protobuf:"bytes,63,opt,name=grant_id,json=grantId,proto3" json:"grant_id,omitempty"`
-	WiderGrantId  []byte `protobuf:"bytes,64,opt,name=wider_grant_id,json=widerGrantId,proto3" json:"wider_grant_id,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	OtherGrants     []byte `protobuf:"bytes,62,opt,name=other_grants,json=otherGrants,proto3" json:"other_grants,omitempty"` // JSON
+	GrantId         []byte `protobuf:"bytes,63,opt,name=grant_id,json=grantId,proto3" json:"grant_id,omitempty"`
+	WiderGrantId    []byte `protobuf:"bytes,64,opt,name=wider_grant_id,json=widerGrantId,proto3" json:"wider_grant_id,omitempty"`
+	HasRefreshToken *bool  `protobuf:"varint,65,opt,name=has_refresh_token,json=hasRefreshToken,proto3,oneof" json:"has_refresh_token,omitempty"` // for nodes only; absent: the node runs a release before 1.3.0
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *Account) Reset() {
@@ -4143,6 +4144,13 @@ func (x *Account) GetWiderGrantId() []byte {
 		return x.WiderGrantId
 	}
 	return nil
+}
+
+func (x *Account) GetHasRefreshToken() bool {
+	if x != nil && x.HasRefreshToken != nil {
+		return *x.HasRefreshToken
+	}
+	return false
 }
 
 // Holder is the person whose credential an account holds. Its values are those of the HTTP API.
@@ -8949,7 +8957,7 @@ const file_rpc_proto_rawDesc = "" +
 	"\aaccount\x18\x01 \x01(\v2\x16.grantd.rpc.v1.AccountR\aaccount\x12\x18\n" +
 	"\acreated\x18\x02 \x01(\bR\acreated\x12\x16\n" +
 	"\x06result\x18\x03 \x01(\tR\x06result\x12\x12\n" +
-	"\x04kept\x18\x04 \x01(\tR\x04kept\"\x9c\x15\n" +
+	"\x04kept\x18\x04 \x01(\tR\x04kept\"\xe3\x15\n" +
 	"\aAccount\x12$\n" +
 	"\x03ref\x18\x01 \x01(\v2\x12.grantd.rpc.v1.RefR\x03ref\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12 \n" +
@@ -9017,7 +9025,8 @@ const file_rpc_proto_rawDesc = "" +
 	"\x13refusal_believed_at\x18= \x01(\v2\x1a.google.protobuf.TimestampR\x11refusalBelievedAt\x12!\n" +
 	"\fother_grants\x18> \x01(\fR\votherGrants\x12\x19\n" +
 	"\bgrant_id\x18? \x01(\fR\agrantId\x12$\n" +
-	"\x0ewider_grant_id\x18@ \x01(\fR\fwiderGrantId\x1a<\n" +
+	"\x0ewider_grant_id\x18@ \x01(\fR\fwiderGrantId\x12/\n" +
+	"\x11has_refresh_token\x18A \x01(\bH\x01R\x0fhasRefreshToken\x88\x01\x01\x1a<\n" +
 	"\x0eVariablesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a8\n" +
@@ -9028,7 +9037,8 @@ const file_rpc_proto_rawDesc = "" +
 	"\vLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\a\n" +
-	"\x05_user\"B\n" +
+	"\x05_userB\x14\n" +
+	"\x12_has_refresh_token\"B\n" +
 	"\x06Holder\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +

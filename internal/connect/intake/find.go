@@ -25,7 +25,7 @@ type Match struct {
 }
 
 func (m *Match) hasLastingGrant() bool {
-	return m.Kind == model.KindOAuth2 && !isShortLived(&m.Account)
+	return m.Kind == model.KindOAuth2 && !isShortLived(&m.AccountView)
 }
 
 // Newest returns the match whose tokens can have worked until now, or nil if there are no matches.
@@ -156,15 +156,14 @@ func (s *Service) withSameClient(in *integration.Integration) []*integration.Int
 
 // isShortLived reports whether an account has a token that expires, and nothing renews it. At a shop, that is the
 // token of one member of staff.
-func isShortLived(a *model.Account) bool {
+func isShortLived(a *model.AccountView) bool {
 	c := &a.Credential
 	expires := !c.ExpiresAt.IsZero() && !c.ExpiryAssumed
 	return expires && !a.Handover.Observed && !mayHaveRefreshToken(a)
 }
 
-// mayHaveRefreshToken reports whether an account's grant came with a refresh token. A record from another node has no
-// secrets, so its times and its state have to show that.
-func mayHaveRefreshToken(a *model.Account) bool {
+// mayHaveRefreshToken reports whether an account's grant came with a refresh token, which it may have lost since.
+func mayHaveRefreshToken(a *model.AccountView) bool {
 	c := &a.Credential
 	if a.HasRefreshToken() || !c.RefreshExpiresAt.IsZero() || !c.LastRefreshAt.IsZero() {
 		return true
@@ -172,10 +171,13 @@ func mayHaveRefreshToken(a *model.Account) bool {
 	if a.State == model.StateNeedsReauth {
 		return a.Reason != model.ReasonNoRefreshToken
 	}
-	if hasSecrets := len(c.AccessToken) > 0; hasSecrets {
-		return false
-	}
-	next := a.RefreshesAt()
-	isExpiryWarning := next.Equal(c.ExpiresAt.Add(-schedule.ExpiryWarningLead))
-	return !next.IsZero() && next.Before(c.ExpiresAt) && !isExpiryWarning
+	return a.RemoteRefreshToken == model.RefreshTokenUnreported && seemsToPlanRefresh(&a.Account)
+}
+
+// seemsToPlanRefresh reports whether an account is scheduled for anything but its expiry or the warning of it. A record
+// from a release before 1.3.0 has no other sign of a refresh token. A check looks like a refresh, which errs towards
+// protecting the account.
+func seemsToPlanRefresh(a *model.Account) bool {
+	next, expiry := a.RefreshesAt(), a.Credential.ExpiresAt
+	return !next.IsZero() && !next.Equal(expiry) && !next.Equal(expiry.Add(-schedule.ExpiryWarningLead))
 }

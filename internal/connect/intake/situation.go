@@ -144,7 +144,7 @@ func (a *admission) canSkipSearch() bool {
 func (a *admission) hasOtherKindOfToken(m Match) bool {
 	had, brought := m.Credential.TokenType, a.grant.TokenType
 	hasOtherType := had != "" && brought != "" && !strings.EqualFold(had, "bearer") && !strings.EqualFold(had, brought)
-	isOfStaff := NamesShop(a.integration) && m.Profile.Holder.ID == "" && isShortLived(&m.Account)
+	isOfStaff := NamesShop(a.integration) && m.Profile.Holder.ID == "" && isShortLived(&m.AccountView)
 	return m.Kind != model.KindOAuth2 || hasOtherType || isOfStaff
 }
 
