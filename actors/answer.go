@@ -45,14 +45,10 @@ func (sh *shard) deliver(rec *model.Account, j *job, got received, ans *protocol
 	durable() // the actor proposes the outcome meanwhile
 }
 
-// reportExchange calls [Config.NoteExchange] if a refresh was such an exchange. An integration can ask for the token of
-// one member of a shop's staff instead, which invalidates nothing.
+// reportExchange calls [Config.NoteExchange] if a refresh was such an exchange. The report can change other accounts to
+// needs_reauth without a check, so it is made only for a provider that is known to have session tokens.
 func (s *System) reportExchange(rec *model.Account, in *integration.Integration) {
-	if rec.Kind != model.KindTokenExchange || s.noteExchange == nil {
-		return
-	}
-	isOfShop := in.SessionTokenType() != "" && in.OverriddenTokenParam() == ""
-	if in.ConsentEndsEarlierTokens() && isOfShop {
+	if s.noteExchange != nil && in.ExchangesForShopToken(rec.Kind) && in.SessionTokenType() != "" {
 		s.call(func() { s.noteExchange(s.ctx, rec) })
 	}
 }

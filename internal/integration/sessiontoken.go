@@ -37,6 +37,13 @@ func (in *Integration) OverriddenTokenParam() string {
 	return ""
 }
 
+// ExchangesForShopToken reports whether an account of a kind exchanges a stored token for that of the whole shop, which
+// invalidates the shop's earlier tokens. An integration can ask for the token of one member of staff instead, which
+// invalidates nothing.
+func (in *Integration) ExchangesForShopToken(kind model.Kind) bool {
+	return kind == model.KindTokenExchange && in.ConsentEndsEarlierTokens() && in.OverriddenTokenParam() == ""
+}
+
 // ExchangesImport reports whether an import brings a session token, and asks for the same kind of token that
 // subject_token_grant would get for it.
 func (in *Integration) ExchangesImport(what *model.Import) bool {

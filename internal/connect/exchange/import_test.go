@@ -18,6 +18,7 @@ import (
 
 const (
 	sessionTokenType = "urn:ietf:params:oauth:token-type:id_token"
+	offlineToken     = "urn:shopify:params:oauth:token-type:offline-access-token"
 	onlineToken      = "urn:shopify:params:oauth:token-type:online-access-token"
 )
 
@@ -165,7 +166,7 @@ func TestAnImportOfASessionTokenHonoursTokenParams(t *testing.T) {
 		kind        model.Kind
 	}{
 		{"requested_token_type", onlineToken, model.KindTokenExchange},
-		{"requested_token_type", "urn:shopify:params:oauth:token-type:offline-access-token", model.KindOAuth2},
+		{"requested_token_type", offlineToken, model.KindOAuth2},
 		{"expiring", "0", model.KindOAuth2},
 		{"audience", "crm", model.KindOAuth2},
 	} {

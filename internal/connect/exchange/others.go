@@ -48,8 +48,7 @@ func (l *Leader) checkNoSecondAccount(ctx context.Context, p *plan) error {
 // CheckImportTransfer refuses the import of a session token whose exchange would be a forbidden transfer. Every import
 // needs this check, because an account that stores such a token exchanges it by itself.
 func CheckImportTransfer(ctx context.Context, s *intake.Service, in *integration.Integration, what model.Import) error {
-	asksForShopsToken := what.Kind() == model.KindTokenExchange && in.OverriddenTokenParam() == ""
-	if !in.ForbidsTransfers() || !asksForShopsToken || what.IsObserved() {
+	if !in.ForbidsTransfers() || !in.ExchangesForShopToken(what.Kind()) || what.IsObserved() {
 		return nil
 	}
 	what.Variables = pasted.CleanVariables(&in.Entry, what.Variables)

@@ -2,7 +2,9 @@ package exchange_test
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
+	"net/http"
 	"testing"
 	"time"
 
@@ -44,6 +46,59 @@ func TestATokenOfStaffIsNotTheShops(t *testing.T) {
 				})
 			})
 		}
+	}
+}
+
+// The schedule of a token of staff looks like a planned refresh while a check is due. That of an expired grant does not.
+func TestTheScheduleDoesNotDecideWhichTokenIsTheShops(t *testing.T) {
+	for _, nodes := range [][]string{alone, threeNodes} {
+		for refreshToken, life := range map[string]time.Duration{"": 20 * time.Hour, "rt-acme-0": -time.Hour} {
+			t.Run(fmt.Sprintf("%d nodes, %q", len(nodes), refreshToken), func(t *testing.T) {
+				inRig(t, nodes, func(r *rig) {
+					r.provider.set(func() { r.provider.isDown = true })
+					_, _, err := r.core().Accounts().Import(r.Context(), model.Import{
+						Ref: inOtherShard(), Integration: "shopify", Variables: map[string]string{"shop": "acme"},
+						Credential: model.OAuthGrant{AccessToken: model.NewSecret("at-0"), RefreshToken: model.NewSecret(refreshToken)},
+						ExpiresAt:  time.Now().Add(life),
+					})
+					r.must(err)
+					_, err = r.core().Accounts().CheckGrant(r.Context(), inOtherShard())
+					r.must(err)
+					err = r.send(r.pageLoad("acme")).err
+					if isTaken := errors.Is(err, model.ErrExists); isTaken != (refreshToken != "") {
+						r.Errorf("a page load for a second account: %v", err)
+					}
+				})
+			})
+		}
+	}
+}
+
+func TestALostAnswerHasTheShopsStoredSessionTokenChecked(t *testing.T) {
+	for params, checks := range map[string]int{
+		`{"expiring": "1"}`: 1,
+		`{"requested_token_type": "` + offlineToken + `"}`: 1,
+		`{"requested_token_type": "` + onlineToken + `"}`:  0,
+	} {
+		t.Run(params, func(t *testing.T) {
+			inRig(t, alone, func(r *rig) {
+				r.put("shopify", integration.Spec{Provider: "shopify", Overrides: map[string]json.RawMessage{"token_params": []byte(params)}})
+				stored := r.sessionImport("acme")
+				stored.Ref = inOtherShard()
+				_, _, err := r.core().Accounts().Import(r.Context(), stored)
+				r.must(err)
+				_, err = r.core().Accounts().Token(r.Context(), stored.Ref, 0)
+				r.must(err)
+
+				r.provider.set(func() { r.provider.status = http.StatusBadGateway })
+				if r.send(withShopCode("acme")).err == nil {
+					r.Fatal("the exchange has succeeded")
+				}
+				r.provider.set(func() { r.provider.status = 0 })
+				time.Sleep(10 * time.Second) // of virtual time, for the check
+				r.wantExchanges(2 + checks)
+			})
+		})
 	}
 }
 

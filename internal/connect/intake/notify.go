@@ -117,11 +117,9 @@ func (s *Service) NoteLostAnswer(ctx context.Context, in *integration.Integratio
 		return nil
 	}
 	matches, err := s.find(ctx, in, model.Query{Integration: in.ID}, External{Variables: variables})
-	// An imported session token brings the shop's token too, unless the integration asks for another type.
-	exchangesForShop := in.Entry.TokenParams["requested_token_type"] == ""
 	for i := range matches {
 		m := &matches[i]
-		hasShopsToken := m.hasLastingGrant() || m.Kind == model.KindTokenExchange && exchangesForShop
+		hasShopsToken := m.hasLastingGrant() || in.ExchangesForShopToken(m.Kind)
 		if hasShopsToken && m.State == model.StateActive && m.Ref != target {
 			_, failed := s.cfg.Accounts.CheckGrant(ctx, m.Ref)
 			if !errors.Is(failed, model.ErrNotFound) {
