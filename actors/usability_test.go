@@ -1,6 +1,7 @@
 package actors_test
 
 import (
+	"errors"
 	"slices"
 	"testing"
 	"time"
@@ -92,6 +93,56 @@ func TestOnlyAConsentedResourceMakesAnAccountUnusable(t *testing.T) {
 		r.consent()
 		r.wantUnusable("", 2)
 	})
+}
+
+func TestAnImportedGrantCoversTheResourcesThatItHasBeenIssued(t *testing.T) {
+	importAnother := func(r *narrowAccount) {
+		r.mustImport(model.Import{Ref: r.ref, Integration: r.get(r.ref).Integration, Credential: model.OAuthGrant{RefreshToken: r.newGrant().RefreshToken}})
+	}
+	for name, c := range map[string]struct {
+		issued     []string
+		meanwhile  func(*narrowAccount)
+		refused    string
+		isUnusable bool
+	}{
+		"the second resource":          {issued: []string{"urn:mail"}, refused: "urn:mail", isUnusable: true},
+		"the last resource":            {issued: []string{"urn:files"}, refused: "urn:files", isUnusable: true},
+		"the earlier of two":           {issued: []string{"urn:files", "urn:mail"}, refused: "urn:files", isUnusable: true},
+		"another spelling":             {issued: []string{"URN:Mail"}, refused: "urn:mail", isUnusable: true},
+		"one that was never issued":    {issued: []string{"urn:mail"}, refused: "urn:files"},
+		"one of an earlier import":     {issued: []string{"urn:mail"}, meanwhile: importAnother, refused: "urn:mail"},
+		"one that a new consent lacks": {issued: []string{"urn:files"}, meanwhile: (*narrowAccount).consent, refused: "urn:files"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withResources(t, []string{"urn:mail", "urn:files"}, func(t *testing.T, r *narrowAccount) {
+				ask := func(resource string, want error) {
+					t.Helper()
+					if err := r.askResource(resource); !errors.Is(err, want) {
+						t.Fatalf("%s: got %v, want %v", resource, err, want)
+					}
+				}
+				for _, resource := range c.issued {
+					ask(resource, nil)
+				}
+				if c.meanwhile != nil {
+					c.meanwhile(r)
+				}
+				r.stop()
+				r.start()
+				r.failures.Store(c.refused, invalidGrant())
+				ask(c.refused, model.ErrNarrowRefused)
+				if !c.isUnusable {
+					r.wantUnusable("", 0)
+					return
+				}
+				r.wantUnusable(c.refused, 1)
+				r.failures.Clear()
+				time.Sleep(time.Hour) // in virtual time
+				ask(c.refused, nil)
+				r.wantUnusable("", 2)
+			})
+		})
+	}
 }
 
 func TestInvalidGrantIsNotReportedAsUnusable(t *testing.T) {

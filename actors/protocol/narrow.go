@@ -30,6 +30,9 @@ func (s *settlement) keepDefaultToken(rec *model.Account, n *NarrowAnswer) {
 		Generation: rec.Credential.TokenGeneration(),
 		IssuedAt:   cmp.Or(rec.Credential.TokenIssuedAt(), rec.UpdatedAt),
 	}
+	if s.Narrowing != nil {
+		a.Facts = resourcerules.Of(&s.Integration.Entry).FactsAfterIssue(a, s.Narrowing.Resource)
+	}
 	s.Plan(a)
 	s.PlanAfterUse(a)
 	if at := s.defaultRetry(); a.Schedule.NextRefreshAt.Before(at) {

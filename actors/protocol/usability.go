@@ -11,6 +11,9 @@ import (
 // updateUsability applies the rule of package usability, and writes its event and its line of history.
 func (d *Draft) updateUsability() {
 	a := &d.After
+	if d.Rec.Facts[resourcerules.FactIssuedResources] != "" && d.reconnects() { // Another grant may cover less.
+		a.Facts = model.MergeFacts(a.Facts, map[string]string{resourcerules.FactIssuedResources: ""})
+	}
 	if usability.HasRefusals(a) && resourcerules.Of(&d.Integration.Entry).HasTokenPerResource() {
 		usability.DropRefusals(a, func(t model.RefusedToken) bool { // The operator may have removed the resource.
 			return resourcerules.Of(&d.Integration.Entry).ConsentedToken(&model.Narrowing{Resource: t.Resource}, a).Resource == ""

@@ -65,12 +65,31 @@ func (rs Rules) FurtherResources(a *model.Account) []string {
 	return granted[min(1, len(granted)):]
 }
 
+// FactIssuedResources is the fact that lists, separated by spaces, the resources for which a grant without
+// [catalog.FactResources] has got narrow tokens. Unlike that fact, it does not limit what the account may ask for.
+const FactIssuedResources = "issued_resources"
+
+// hasUnknownConsent reports whether an account's resources are only those that its integration lists.
+func (rs Rules) hasUnknownConsent(a *model.Account) bool {
+	return rs.NarrowsBy(catalog.NarrowByResource) && !a.Kind.HasReusableCredential() && a.Facts[catalog.FactResources] == ""
+}
+
+// FactsAfterIssue returns an account's facts once a token has shown that its consent covers a resource.
+func (rs Rules) FactsAfterIssue(a *model.Account, resource string) map[string]string {
+	issued := strings.Fields(a.Facts[FactIssuedResources])
+	if resource == "" || !rs.hasUnknownConsent(a) || slices.Contains(issued, resource) {
+		return a.Facts
+	}
+	issued = append(rs.StillListed(issued), resource)
+	return model.MergeFacts(a.Facts, map[string]string{FactIssuedResources: strings.Join(issued, " ")})
+}
+
 // ConsentedToken names the token that a request asks for, if that is for the whole of a resource which the account's
 // consent is known to cover. n is a result of [narrowrules.Rules.Narrow], or nil for the default token.
 func (rs Rules) ConsentedToken(n *model.Narrowing, a *model.Account) model.ResourceToken {
 	granted, _ := rs.resourcesOfAccount(a, nil)
-	if rs.NarrowsBy(catalog.NarrowByResource) && !a.Kind.HasReusableCredential() && a.Facts[catalog.FactResources] == "" {
-		granted = granted[:min(1, len(granted))] // The others are only those that the integration lists.
+	if rs.hasUnknownConsent(a) && len(granted) > 0 {
+		granted = slices.Concat(granted[:1], rs.StillListed(strings.Fields(a.Facts[FactIssuedResources])))
 	}
 	for i, resource := range granted {
 		isWhole := n != nil && len(n.Scopes)+len(n.Repositories) == 0
