@@ -186,6 +186,10 @@ func isOtherPerson(old *model.AccountView, in *model.Import) bool {
 	return len(old.Grant.Subject) > 0 && len(in.Subject) > 0 && !slices.Equal(old.Grant.Subject, in.Subject) && !in.AllowOtherIdentity
 }
 
+func (*accounts) History(context.Context, model.Ref, uint64, int) (model.History, error) {
+	return model.History{}, nil
+}
+
 // ImportNewer implements Accounts, for trials.
 func (a *accounts) ImportNewer(ctx context.Context, in model.Import, _ bool) (model.Imported, error) {
 	if old, _ := a.Account(ctx, in.Ref); isOtherPerson(&old, &in) {

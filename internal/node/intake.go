@@ -14,8 +14,8 @@ func (core *Core) newIntake(c CoreConfig) *intake.Service {
 	cfg := intake.Config{
 		KV: linkKV{core.Member.WriteThrough(), core.host.KV()}, Accounts: connectAccounts{core}, Profiles: core.Registry.Profiles,
 		Integrations: core.Registry.Integrations, Revocations: core.Registry.Jobs.Revocations, Require: core.Member.Gate().Require, Logger: core.log,
-		Identify:           func(ctx context.Context, g intake.Grant) error { return core.installReceiver.KeepUnidentified(ctx, g) },
-		IsOnlyGrantRefused: core.isOnlyGrantRefused,
+		Identify:  func(ctx context.Context, g intake.Grant) error { return core.installReceiver.KeepUnidentified(ctx, g) },
+		TestGrant: core.testGrant,
 	}
 	if c.AdjustIntake != nil {
 		c.AdjustIntake(&cfg)
@@ -23,22 +23,22 @@ func (core *Core) newIntake(c CoreConfig) *intake.Service {
 	return intake.New(cfg)
 }
 
-// isOnlyGrantRefused implements intake.Config.IsOnlyGrantRefused. Some endpoints refuse even valid tokens, so the
-// account's token must pass.
-func (core *Core) isOnlyGrantRefused(ctx context.Context, g *intake.Grant, a *model.Account) bool {
+// testGrant implements intake.Config.TestGrant. Some endpoints refuse even valid tokens, so the account's token must pass.
+func (core *Core) testGrant(ctx context.Context, g *intake.Grant, a *model.Account) (isAccepted, isRefused bool) {
 	ofGrant := &model.Account{Integration: g.Integration, Variables: g.Variables, Facts: g.Facts}
 	if core.Quiet() {
-		return false
+		return false, false
 	}
-	if _, isRefused := core.tryToken(ctx, ofGrant, model.Token{Kind: model.KindOAuth2, Secret: model.AccessTokenOf(g.Credential)}); !isRefused {
-		return false
+	isAccepted, isRefused = core.tryToken(ctx, ofGrant, model.Token{Kind: model.KindOAuth2, Secret: model.AccessTokenOf(g.Credential)})
+	if !isRefused {
+		return isAccepted, false
 	}
 	token, err := core.Accounts().Token(ctx, a.Ref, 0)
 	if err != nil {
-		return false
+		return false, false
 	}
-	isAccepted, _ := core.tryToken(ctx, a, token)
-	return isAccepted
+	acceptsAccount, _ := core.tryToken(ctx, a, token)
+	return false, acceptsAccount
 }
 
 // tryToken sends a token to the entry's facts_request, or else to its userinfo endpoint.
@@ -55,6 +55,11 @@ func (core *Core) tryToken(ctx context.Context, a *model.Account, token model.To
 // Accounts implements intake.Accounts.
 func (c connectAccounts) Accounts(ctx context.Context, q model.Query) (model.Page, error) {
 	return c.core.Accounts().Accounts(ctx, q)
+}
+
+// History implements intake.Accounts.
+func (c connectAccounts) History(ctx context.Context, ref model.Ref, below uint64, limit int) (model.History, error) {
+	return c.core.Accounts().History(ctx, ref, below, limit)
 }
 
 // Import implements intake.Accounts.

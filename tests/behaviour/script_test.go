@@ -106,7 +106,7 @@ var traitNames = []string{
 }
 
 // unjudgedSteps are the kinds of steps whose effect the judge does not know.
-var unjudgedSteps = append([]string{"cancel", "choose", "edit", "delete-user", "delete-installs", "rotate-keys"}, callNames...)
+var unjudgedSteps = append([]string{"cancel", "choose", "edit", "delete-user", "delete-installs", "rotate-keys", "report-uninstall"}, callNames...)
 
 func (s script) is(variant string) bool { return slices.Contains(s.variants, variant) }
 

@@ -111,7 +111,7 @@ func (p *player) link(r request, variables map[string]string) (waits bool) {
 	if s.confirms || n.Install != "" {
 		n.ConfirmURL = "https://app.test/confirm"
 	}
-	made, err := p.makerOfLink(i, s).CreateLink(p.t.Context(), n)
+	made, err := p.caller(i, s, wire.PermLinksCreate).CreateLink(p.t.Context(), n)
 	if err != nil {
 		p.replied(i, replyOf(err))
 		p.judge.answered(answer{request: r})
@@ -347,11 +347,11 @@ func (p *player) deleteTenant(i int, s scriptStep) {
 	}
 }
 
-func (p *player) makerOfLink(i int, s scriptStep) *client.Client {
+func (p *player) caller(i int, s scriptStep, permission string) *client.Client {
 	if !s.has("limited-key") {
 		return p.backend(i)
 	}
-	key, err := p.backend(i).CreateKey(p.t.Context(), wire.NewKey{Tenant: s.tenant(), Accounts: []string{s.account}, Permissions: []string{wire.PermLinksCreate}})
+	key, err := p.backend(i).CreateKey(p.t.Context(), wire.NewKey{Tenant: s.tenant(), Accounts: []string{s.account}, Permissions: []string{permission}})
 	p.must(err)
 	return p.client(i, key.Secret)
 }
@@ -379,6 +379,10 @@ func (p *player) doUnjudged(i int, s scriptStep) {
 		p.must(err)
 	case "delete-installs":
 		p.deleteInstalls()
+	case "report-uninstall":
+		occurredAt := wire.At(time.Now().Add(-s.duration("for", 0)))
+		_, err := p.caller(i, s, wire.PermAccountsWrite).ReportRevocation(ctx, wire.RevocationNotice{Integration: "market", Tenant: s.tenant(), HolderID: &s.person, OccurredAt: occurredAt})
+		p.must(err)
 	case "rotate-keys":
 		p.must(api.RotateSealKeys(ctx, s.tenant()))
 	default:

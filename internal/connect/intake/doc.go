@@ -12,5 +12,5 @@
 // Where to look: decide.go has the rules, as one pure function. situation.go gathers its input, with the target's
 // opinion in target.go, the search in find.go and the comparison in compare.go. admit.go carries the decision out, and notify.go tells the accounts that
 // have lost their tokens. transfer.go refuses transfers early. lock.go orders the consents of one external account, and waiting.go has what all waiting
-// grants share. ../DESIGN.md has the reasons.
+// grants share. uninstall.go remembers uninstall notices for them. ../DESIGN.md has the reasons.
 package intake

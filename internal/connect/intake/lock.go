@@ -11,7 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/grantd/grantd/internal/catalog/installrules"
 	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
@@ -47,6 +46,9 @@ type lockRecord struct {
 	LockedUntil time.Time `json:"locked_until,omitzero"`
 	KeepUntil   time.Time `json:"keep_until"`
 	Last        consent   `json:"last,omitzero"`
+	// Uninstalled has the selectors of an uninstall notice. Each lists keyed hashes of values that a grant must all have.
+	Uninstalled   [][]string `json:"uninstalled,omitempty"`
+	UninstalledAt time.Time  `json:"uninstalled_at,omitzero"`
 }
 
 // consent is what a lock remembers of a grant.
@@ -109,10 +111,7 @@ func (a *admission) lock(ctx context.Context) (unlock func(), err error) {
 }
 
 func (a *admission) lockConsents(ctx context.Context) (unlock func()) {
-	g, memory := &a.grant, linkMemory
-	if a.integration.InstallReturnURL != "" {
-		memory += installrules.MarketplaceOf(&a.integration.Entry).ClaimTime()
-	}
+	g, memory := &a.grant, longestWait(a.integration)
 	return a.awaitLock(ctx, g.external().Profile, a.consentScope(), func(l *lockRecord) {
 		a.order = orderOf(consentOf(g), l.Last, g.hasWaited(), time.Now())
 		if !a.order.isOutdated && !g.hasWaited() {

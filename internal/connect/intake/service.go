@@ -16,6 +16,7 @@ import (
 type Accounts interface {
 	Account(ctx context.Context, ref model.Ref) (model.AccountView, error)
 	Accounts(ctx context.Context, q model.Query) (model.Page, error)
+	History(ctx context.Context, ref model.Ref, below uint64, limit int) (model.History, error)
 	Import(ctx context.Context, in model.Import) (a model.AccountView, created bool, err error)
 	ImportNewer(ctx context.Context, in model.Import, trial bool) (model.Imported, error)
 	Edit(ctx context.Context, ref model.Ref, e model.Edit) (model.AccountView, error)
@@ -52,10 +53,10 @@ type Config struct {
 	// Identify keeps a grant whose external account is not known, asks the provider for a while, and admits the grant
 	// again with a refusal. It may be nil.
 	Identify func(context.Context, Grant) error
-	// IsOnlyGrantRefused reports whether the provider refuses the access token of a grant in a request in which it accepts
-	// that of an account. It returns false if the provider cannot be asked. It may be nil.
-	IsOnlyGrantRefused func(context.Context, *Grant, *model.Account) bool
-	Logger             *slog.Logger
+	// TestGrant sends the access token of a grant to the provider. isRefused is set only if the provider accepts the
+	// account's token in the same request. Neither result is set if the provider cannot be asked. It may be nil.
+	TestGrant func(context.Context, *Grant, *model.Account) (isAccepted, isRefused bool)
+	Logger    *slog.Logger
 }
 
 // Service admits new grants. All its state is in the replicated store, and its methods may be called concurrently.

@@ -95,8 +95,7 @@ func (a *admission) gather(ctx context.Context) error {
 	if err := cmp.Or(a.describePrevious(), a.describeReconnected(ctx), a.askTarget(ctx)); err != nil {
 		return err
 	}
-	s.IsOutdated = s.IsOutdated || a.wouldBreakRecipient(ctx)
-	return nil
+	return a.protectRecipient(ctx)
 }
 
 // read returns an account, or nil if there is none.

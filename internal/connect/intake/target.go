@@ -14,6 +14,9 @@ import (
 // probeTimeout bounds the questions to the provider about a grant that has waited.
 const probeTimeout = 5 * time.Second
 
+// wholeHistory is more lines than an account keeps.
+const wholeHistory = 1000
+
 var errOtherShop = &model.Unavailable{
 	Err: model.ErrOtherIdentity, Reason: "the consent is of another external account than the account has; a link with allow_other_identity accepts that",
 }
@@ -68,33 +71,93 @@ func (a *admission) describeReconnected(ctx context.Context) error {
 	hasNewerTokens := isMatch && hasLaterTokens(&recipient.Account, g)
 	hasChanged := recipient.State == model.StateActive && recipient.UpdatedAt.After(g.ReceivedAt)
 	if !hasNewerTokens && hasChanged && !a.addsScopesTo(&recipient.Account) && a.hadUninstallSince(ctx, g.Integration, g.SentAt) {
-		had, err := a.ExternalOf(ctx, &recipient.Account)
+		c, err := a.compareWith(ctx, &recipient.Account)
 		if err != nil {
 			return err
 		}
-		hasNewerTokens = Compare(&a.integration.Entry, g.external(), had) == Same
+		hasNewerTokens = c.likeness == Same && !c.isOlder
 	}
 	if hasNewerTokens {
-		a.previous = recipient
-		a.situation.Previous = &Previous{Role: a.roleOf(recipient), IsActive: true, HasNewerTokens: true}
+		a.keepTokensOf(recipient)
 	}
 	return nil
 }
 
-// wouldBreakRecipient reports whether a grant that was uninstalled while it waited is about to replace working tokens.
-func (a *admission) wouldBreakRecipient(ctx context.Context) bool {
+func (a *admission) keepTokensOf(recipient *model.AccountView) {
+	a.previous = recipient
+	a.situation.Previous = &Previous{Role: a.roleOf(recipient), IsActive: true, HasNewerTokens: true}
+}
+
+// comparison says how an active account relates to the grant.
+type comparison struct {
+	likeness Likeness
+	// The account was last connected before or after the grant arrived. Neither is set if its history does not show which.
+	isOlder, isNewer bool
+}
+
+func (a *admission) compareWith(ctx context.Context, account *model.Account) (comparison, error) {
+	had, err := a.ExternalOf(ctx, account)
+	if err != nil {
+		return comparison{}, err
+	}
+	var history model.History
+	err = records.Persist(ctx, func() (err error) {
+		history, err = a.cfg.Accounts.History(ctx, account.Ref, 0, wholeHistory)
+		return err
+	})
+	// A revocation at the grant's arrival would have reached exactly the older connections.
+	age := model.RevocationNotice{OccurredAt: a.grant.ReceivedAt}.Judge(account, history.Lines, time.Now())
+	likeness := Compare(&a.integration.Entry, a.grant.external(), had)
+	return comparison{likeness: likeness, isOlder: age == model.NoticeRevoked, isNewer: age == model.NoticeNewer}, err
+}
+
+// protectRecipient keeps a grant that was uninstalled while it waited from replacing working tokens.
+func (a *admission) protectRecipient(ctx context.Context) error {
 	g, recipient := &a.grant, cmp.Or(a.duplicate, a.target)
-	if a.cfg.IsOnlyGrantRefused == nil || !g.hasWaited() || g.Kind() != model.KindOAuth2 || a.integration.Pause.On() {
-		return false
+	if a.cfg.TestGrant == nil || !g.hasWaited() || g.Kind() != model.KindOAuth2 {
+		return nil
 	}
 	d := Decide(a.situation)
 	isStored := d.Action == StoreInTarget || d.Action == StoreInDuplicate
 	replacesTokens := isStored && recipient != nil && recipient.State == model.StateActive && recipient.Integration == g.Integration
-	hasExpired := !g.ExpiresAt.IsZero() && time.Until(g.ExpiresAt) < probeTimeout+clockMargin // Its refresh token may still work.
-	if !replacesTokens || hasExpired || !a.mayBeUninstalled(ctx) {
-		return false
+	if !replacesTokens || !a.mayBeUninstalled(ctx) {
+		return nil
+	}
+	isAccepted, isRefused := a.testGrant(ctx, &recipient.Account)
+	if !isAccepted && !isRefused {
+		return a.judgeUntested(ctx, recipient)
+	}
+	a.situation.IsOutdated = a.situation.IsOutdated || isRefused
+	return nil
+}
+
+// testGrant does not refresh an expired token, because only an account's actor can do that safely (I1, I3).
+func (a *admission) testGrant(ctx context.Context, recipient *model.Account) (isAccepted, isRefused bool) {
+	g := &a.grant
+	hasExpired := !g.ExpiresAt.IsZero() && time.Until(g.ExpiresAt) < probeTimeout+clockMargin
+	if hasExpired || a.integration.Pause.On() {
+		return false, false
 	}
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
-	return a.cfg.IsOnlyGrantRefused(ctx, g, &recipient.Account)
+	return a.cfg.TestGrant(ctx, g, recipient)
+}
+
+// judgeUntested decides by the order of the consents and by the notices, if the provider has given no answer.
+func (a *admission) judgeUntested(ctx context.Context, recipient *model.AccountView) error {
+	c, err := a.compareWith(ctx, &recipient.Account)
+	if err != nil {
+		return err
+	}
+	hasConsentedAgain := c.likeness == Same && c.isNewer && recipient.Credential.Authorised
+	mayKeepTokens := a.previous == nil && a.roleOf(recipient) != Unrelated && !a.addsScopesTo(&recipient.Account)
+	// An uninstall has invalidated such tokens too. If its notice was only late, the grant has the only valid ones.
+	hasNothingToLose := c.isOlder && (c.likeness == Same || c.likeness == Overlapping)
+	switch {
+	case hasConsentedAgain && mayKeepTokens:
+		a.keepTokensOf(recipient)
+	case !hasNothingToLose && !a.situation.IsOutdated:
+		a.situation.IsOutdated, err = a.isNamedByNotice(ctx)
+	}
+	return err
 }

@@ -6,7 +6,6 @@ import (
 	"encoding/base64"
 	"errors"
 	"slices"
-	"time"
 
 	"github.com/grantd/grantd/internal/catalog/revocationrules"
 	"github.com/grantd/grantd/internal/model"
@@ -144,36 +143,4 @@ func (a *admission) userOf(ctx context.Context, ref model.Ref) (string, error) {
 		return "", err
 	}
 	return account.User, err
-}
-
-// NoteUninstall records that the provider has reported an uninstall or a revocation for an integration. A grant that
-// waits now is checked once it is stored.
-func (s *Service) NoteUninstall(ctx context.Context, integration string) {
-	s.doubtWaitingGrants(ctx, integration)
-}
-
-func (s *Service) doubtWaitingGrants(ctx context.Context, integration string) {
-	ctx, cancel := context.WithTimeout(ctx, releaseTimeout)
-	defer cancel()
-	key, err := s.keyOf(ctx, model.Profile{}, "uninstall", integration)
-	if err == nil {
-		_, err = s.update(ctx, key, func(l *lockRecord) bool {
-			now := time.Now().UTC()
-			l.Last, l.KeepUntil = consent{SentAt: now}, now.Add(2*staleGrant)
-			return true
-		})
-	}
-	if err != nil {
-		s.cfg.Logger.Warn("the grants that wait could not be marked for a check", "integration", integration, "err", err)
-	}
-}
-
-// hadUninstallSince also counts a consent whose answer was lost, which can have the same effect on a waiting grant.
-func (s *Service) hadUninstallSince(ctx context.Context, integration string, since time.Time) bool {
-	key, err := s.keyOf(ctx, model.Profile{}, "uninstall", integration)
-	if err != nil {
-		return true
-	}
-	l, _, err := s.locks.Load(key)
-	return err != nil || l.Last.SentAt.After(since.Add(-clockMargin))
 }

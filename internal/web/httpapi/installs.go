@@ -6,10 +6,12 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/connect/install"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/profile"
 	"github.com/grantd/grantd/internal/web/connectpage"
@@ -31,6 +33,7 @@ type Installs struct {
 	// Waiting is an intake.Service.
 	Waiting interface {
 		NoteUninstall(ctx context.Context, integration string)
+		RememberNotice(ctx context.Context, in *integration.Integration, named []model.Query, occurredAt time.Time)
 	}
 	// Claims is a connect.Connect.
 	Claims interface {

@@ -118,7 +118,28 @@ func (req *request) noticedAccounts(in *wire.RevocationNotice) ([]model.Ref, err
 	}
 	q.WithOwn = false // a provider's notice is about the grants of one OAuth client
 	req.account.Tenant, req.made = q.Tenant, of.ID
-	return req.matchingByAnyName(q, of)
+	verified, claimed, err := req.aliasQueries(q, of)
+	if err != nil {
+		return nil, err
+	}
+	refs, err := req.matchingByAnyName(q, verified, claimed, of)
+	if err != nil {
+		return nil, err
+	}
+	named := []model.Query{q}
+	if verified != nil {
+		named = append(named, *verified)
+	}
+	req.rememberNotice(of, named, in.OccurredAt.Time)
+	return refs, nil
+}
+
+// rememberNotice passes a notice on to the grants that wait. Of a key's scope, only the tenant and the integration are
+// kept with the notice, so a narrower key must not reach those grants (I7).
+func (req *request) rememberNotice(in *integration.Integration, named []model.Query, occurredAt time.Time) {
+	if req.key == nil || req.key.EveryAccount() && req.key.EveryUser() {
+		req.a.Installs.Waiting.RememberNotice(&req.ctx, in, named, occurredAt)
+	}
 }
 
 func hasProviderID(in *wire.RevocationNotice) bool {
@@ -137,12 +158,8 @@ func profileFilterOf(in *wire.RevocationNotice) (f profile.Filter) {
 
 // matchingByAnyName returns, in order, the accounts that match a query, and those that know its one variable by
 // another name; see [profilerules.AliasOf].
-func (req *request) matchingByAnyName(q model.Query, of *integration.Integration) ([]model.Ref, error) {
+func (req *request) matchingByAnyName(q model.Query, verified, claimed *model.Query, of *integration.Integration) ([]model.Ref, error) {
 	refs, err := req.allMatching(q, of)
-	if err != nil {
-		return nil, err
-	}
-	verified, claimed, err := req.aliasQueries(q, of)
 	if err != nil {
 		return nil, err
 	}

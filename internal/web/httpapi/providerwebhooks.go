@@ -122,10 +122,19 @@ func (req *request) verifyMessage(in *integration.Integration, r providerwebhook
 
 // applyMessage finds the accounts of a verified message, and applies it to them if it is an uninstall notice.
 func (req *request) applyMessage(in *integration.Integration, m providerwebhook.Message) (wire.VerifiedWebhook, error) {
+	searches, err := req.searchesFor(in, m.Selectors)
+	if err != nil {
+		return wire.VerifiedWebhook{}, err
+	}
 	if m.Notice != "" {
 		req.a.Installs.Waiting.NoteUninstall(&req.ctx, in.ID)
+		named := make([]model.Query, len(searches))
+		for i := range searches {
+			named[i] = searches[i].query
+		}
+		req.rememberNotice(in, named, m.RevokedAt)
 	}
-	found, truncated, err := req.selectedAccounts(in, m.Selectors)
+	found, truncated, err := req.selectedAccounts(in, searches)
 	if err != nil {
 		return wire.VerifiedWebhook{}, err
 	}

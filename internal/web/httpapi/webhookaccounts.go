@@ -51,16 +51,38 @@ func (s *selection) add(a *model.AccountView, selector providerwebhook.Selector)
 	return true
 }
 
-// selectedAccounts returns, in order, the accounts of an integration that fit any of the selectors and are in the
-// key's scope. A request without a key comes from the provider itself, and reaches all accounts.
-func (req *request) selectedAccounts(in *integration.Integration, selectors []providerwebhook.Selector) (_ []selectedAccount, truncated bool, _ error) {
-	found := selection{accounts: map[model.Ref]selectedAccount{}}
-	var searches errgroup.Group
-	searches.SetLimit(searchesAtOnce)
+// search is the query for the accounts that fit a selector.
+type search struct {
+	selector providerwebhook.Selector
+	query    model.Query
+}
+
+// searchesFor limits selectors to an integration and to the key's scope. A request without a key comes from the
+// provider itself, and reaches all accounts.
+func (req *request) searchesFor(in *integration.Integration, selectors []providerwebhook.Selector) (searches []search, _ error) {
 	for _, selector := range selectors {
-		searches.Go(func() error { return req.searchSelector(in, selector, &found) })
+		match, possible, err := req.matchOfSelector(in, selector)
+		if err != nil {
+			return nil, err
+		}
+		q := model.Query{Integration: in.ID, Match: match, Limit: maxLimit}
+		if possible && (req.key == nil || req.key.Limit(&q)) {
+			q.WithOwn = false // A signature speaks only for the grants of its own OAuth client.
+			searches = append(searches, search{selector, q})
+		}
 	}
-	if err := searches.Wait(); err != nil {
+	return searches, nil
+}
+
+// selectedAccounts returns, in order, the accounts that any of the searches finds.
+func (req *request) selectedAccounts(in *integration.Integration, searches []search) (_ []selectedAccount, truncated bool, _ error) {
+	found := selection{accounts: map[model.Ref]selectedAccount{}}
+	var running errgroup.Group
+	running.SetLimit(searchesAtOnce)
+	for _, s := range searches {
+		running.Go(func() error { return req.searchSelector(in, s.selector, s.query, &found) })
+	}
+	if err := running.Wait(); err != nil {
 		return nil, false, err
 	}
 	return slices.SortedFunc(maps.Values(found.accounts), func(a, b selectedAccount) int {
@@ -68,16 +90,7 @@ func (req *request) selectedAccounts(in *integration.Integration, selectors []pr
 	}), found.truncated, nil
 }
 
-func (req *request) searchSelector(in *integration.Integration, selector providerwebhook.Selector, found *selection) error {
-	match, possible, err := req.matchOfSelector(in, selector)
-	if err != nil || !possible {
-		return err
-	}
-	q := model.Query{Integration: in.ID, Match: match, Limit: maxLimit}
-	if req.key != nil && !req.key.Limit(&q) {
-		return nil
-	}
-	q.WithOwn = false // A signature speaks only for the grants of its own OAuth client.
+func (req *request) searchSelector(in *integration.Integration, selector providerwebhook.Selector, q model.Query, found *selection) error {
 	for {
 		page, err := req.a.Accounts.Accounts(&req.ctx, q)
 		if err != nil {
@@ -85,7 +98,7 @@ func (req *request) searchSelector(in *integration.Integration, selector provide
 		}
 		for i := range page.Accounts {
 			a := &page.Accounts[i]
-			if !sameCase(&a.Account, match.Variables, in) {
+			if !sameCase(&a.Account, q.Match.Variables, in) {
 				continue
 			}
 			if !found.add(a, selector) {

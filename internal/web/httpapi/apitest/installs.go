@@ -6,6 +6,7 @@ import (
 
 	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/connect/install"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/web/httpapi"
 )
@@ -22,6 +23,9 @@ func Installs() httpapi.Installs {
 }
 
 func (fakeInstalls) NoteUninstall(context.Context, string) {}
+
+func (fakeInstalls) RememberNotice(context.Context, *integration.Integration, []model.Query, time.Time) {
+}
 
 func (fakeInstalls) Receive(_ context.Context, r install.Request) (install.Result, bool) {
 	return install.Result{Outcome: install.OutcomeRedirect, Location: "https://idp.example/auth"}, r.Integration == "marketplace"

@@ -1,0 +1,153 @@
+package intake
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/grantd/grantd/internal/catalog/hosts"
+	"github.com/grantd/grantd/internal/catalog/installrules"
+	"github.com/grantd/grantd/internal/integration"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/profile"
+	"github.com/grantd/grantd/internal/time/instant"
+)
+
+// Notices of uninstalls are delivered to accounts. This file remembers them for the grants that have no account yet.
+
+// NoteUninstall records that the provider has reported an uninstall or a revocation for an integration. A grant that
+// waits now is checked once it is stored.
+func (s *Service) NoteUninstall(ctx context.Context, integration string) {
+	s.doubtWaitingGrants(ctx, integration)
+}
+
+func (s *Service) doubtWaitingGrants(ctx context.Context, integration string) {
+	ctx, cancel := context.WithTimeout(ctx, releaseTimeout)
+	defer cancel()
+	key, err := s.keyOf(ctx, model.Profile{}, "uninstall", integration)
+	if err == nil {
+		_, err = s.update(ctx, key, func(l *lockRecord) bool {
+			now := time.Now().UTC()
+			l.Last, l.KeepUntil = consent{SentAt: now}, now.Add(2*staleGrant)
+			return true
+		})
+	}
+	if err != nil {
+		s.cfg.Logger.Warn("the grants that wait could not be marked for a check", "integration", integration, "err", err)
+	}
+}
+
+// hadUninstallSince also counts a consent whose answer was lost, which can have the same effect on a waiting grant.
+func (s *Service) hadUninstallSince(ctx context.Context, integration string, since time.Time) bool {
+	key, err := s.keyOf(ctx, model.Profile{}, "uninstall", integration)
+	if err != nil {
+		return true
+	}
+	l, _, err := s.locks.Load(key)
+	return err != nil || l.Last.SentAt.After(since.Add(-clockMargin))
+}
+
+// RememberNotice records whom a notice names, for as long as a grant can wait. named has the queries that find its
+// accounts. A zero occurredAt means now.
+func (s *Service) RememberNotice(ctx context.Context, in *integration.Integration, named []model.Query, occurredAt time.Time) {
+	if len(named) == 0 {
+		return
+	}
+	if now := time.Now(); occurredAt.IsZero() || occurredAt.After(now) {
+		occurredAt = now
+	}
+	ctx, cancel := context.WithTimeout(ctx, releaseTimeout)
+	defer cancel()
+	if err := s.storeNotice(ctx, in, named, occurredAt.UTC()); err != nil {
+		s.cfg.Logger.Warn("an uninstall notice could not be kept for the grants that wait", "integration", in.ID, "err", err)
+	}
+}
+
+func (s *Service) storeNotice(ctx context.Context, in *integration.Integration, named []model.Query, occurredAt time.Time) (err error) {
+	selectors := make([][]string, len(named))
+	for i := range named {
+		if selectors[i], err = s.hashValues(ctx, in, named[i].Tenant, &named[i].Match); err != nil {
+			return err
+		}
+	}
+	slices.SortFunc(selectors, slices.Compare) // A repeated notice gets the same record.
+	key, err := s.keyOf(ctx, model.Profile{}, "uninstalled", fmt.Sprint(selectors))
+	if err != nil {
+		return err
+	}
+	_, err = s.update(ctx, key, func(l *lockRecord) bool {
+		l.Uninstalled = selectors
+		l.UninstalledAt = instant.Max(l.UninstalledAt, occurredAt)
+		l.KeepUntil = l.UninstalledAt.Add(longestWait(in))
+		return true
+	})
+	return err
+}
+
+// longestWait returns a time after which no grant of an integration waits any more.
+func longestWait(in *integration.Integration) time.Duration {
+	if in.InstallReturnURL == "" {
+		return linkMemory
+	}
+	return linkMemory + installrules.MarketplaceOf(&in.Entry).ClaimTime()
+}
+
+// hashValues returns a keyed hash for each value by which a notice can select a grant, in order.
+func (s *Service) hashValues(ctx context.Context, in *integration.Integration, tenant string, m *model.Match) (hashes []string, err error) {
+	add := func(name, value string) {
+		if value != "" && err == nil {
+			var hash string
+			hash, err = s.keyOf(ctx, model.Profile{}, "selector", in.ID, name, fmt.Sprintf("%x", value)) // Some values are binary.
+			hashes = append(hashes, hash)
+		}
+	}
+	add("tenant", tenant)
+	add("grant", string(m.GrantID))
+	for _, key := range m.ProfileKeys {
+		add("profile", string(key))
+	}
+	for name, value := range m.Facts {
+		add("fact "+name, value)
+	}
+	for name, value := range m.Variables {
+		if _, _, inHost := hosts.VariableOf(&in.Entry, name).Affixes(); inHost {
+			value = strings.ToLower(value)
+		}
+		add("variable "+name, value)
+	}
+	slices.Sort(hashes)
+	return hashes, err
+}
+
+// isNamedByNotice reports whether a notice says that the grant's external account was uninstalled after its consent.
+func (a *admission) isNamedByNotice(ctx context.Context) (isNamed bool, err error) {
+	g, p := &a.grant, a.grant.external().Profile
+	filters := []profile.Filter{{HolderID: p.Holder.ID}}
+	for _, o := range p.Organisations {
+		filters = append(filters, profile.Filter{OrganisationID: o.ID})
+	}
+	values := model.Match{Facts: g.Facts, Variables: g.Variables, GrantID: g.GrantID}
+	for _, f := range filters {
+		keys, err := a.cfg.Profiles.Keys(ctx, f)
+		if err != nil {
+			return false, err
+		}
+		values.ProfileKeys = append(values.ProfileKeys, keys...)
+	}
+	hashes, err := a.hashValues(ctx, a.integration, g.Ref.Tenant, &values)
+	if err != nil {
+		return false, err
+	}
+	selectsGrant := func(selector []string) bool {
+		return !slices.ContainsFunc(selector, func(hash string) bool { return !slices.Contains(hashes, hash) })
+	}
+	isNotice := func(_ string, record []byte) bool { return bytes.Contains(record, []byte(`"uninstalled"`)) }
+	err = a.locks.Each(isNotice, func(_ string, l *lockRecord) error {
+		isNamed = isNamed || l.UninstalledAt.After(g.ReceivedAt) && slices.ContainsFunc(l.Uninstalled, selectsGrant)
+		return nil
+	})
+	return isNamed, err
+}
