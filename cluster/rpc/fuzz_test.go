@@ -143,10 +143,11 @@ func FuzzAnyRequestIsAnswered(f *testing.F) {
 	}}
 	v := Services{
 		Owned: nobody{}, Fates: nobody{}, KV: nobody{}, Status: nobody{}, Outboxes: nobody{}, Routed: nobody{}, Keys: nobody{},
-		Cursors:     listing.Cursors{Sealer: feedtest.Sealer{}},
-		Integration: func(string) (bool, bool) { return true, false },
-		IncidentOf:  func(*model.Account) string { return "" },
-		Leader:      func(model.Ref) (string, uint64) { return "n3", 1 },
+		Cursors:       listing.Cursors{Sealer: feedtest.Sealer{}},
+		Integration:   func(string) (bool, bool) { return true, false },
+		CheckTransfer: func(context.Context, model.Import) error { return nil },
+		IncidentOf:    func(*model.Account) string { return "" },
+		Leader:        func(model.Ref) (string, uint64) { return "n3", 1 },
 	}
 	for _, about := range []Topic{Join, Promise, Release, Deliveries, Replay, Sealed, AuditAppend, AuditRead, Health} {
 		v.Answerers = append(v.Answerers, echo(about))

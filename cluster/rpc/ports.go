@@ -140,6 +140,8 @@ type Services struct {
 	Took func(Taking)
 	// Integration says whether an integration exists, and whether grantd generates a value of its accounts.
 	Integration func(id string) (exists, generates bool)
+	// CheckTransfer refuses an import that the integration's on_transfer forbids.
+	CheckTransfer func(context.Context, model.Import) error
 	// IncidentOf returns the id of the incident that an account is in, or "".
 	IncidentOf func(*model.Account) string
 	Profiles   Profiles

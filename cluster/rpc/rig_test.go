@@ -434,8 +434,9 @@ func newWorld() *world {
 func (w *world) services() rpc.Services {
 	v := rpc.Services{
 		Owned: w, Fates: w, KV: w, Status: w, Outboxes: w, Snapshots: w, Routed: w, Keys: everyKey, Profiles: plainProfiles{},
-		Cursors:    listing.Cursors{Sealer: feedtest.Sealer{Word: "word"}},
-		IncidentOf: func(a *model.Account) string { return "incident of " + a.Integration },
+		Cursors:       listing.Cursors{Sealer: feedtest.Sealer{Word: "word"}},
+		CheckTransfer: func(context.Context, model.Import) error { return nil },
+		IncidentOf:    func(a *model.Account) string { return "incident of " + a.Integration },
 		Integration: func(id string) (bool, bool) {
 			return slices.Contains([]string{"github", "github~acme", "github~globex", "slack", "aws"}, id), id == "aws"
 		},

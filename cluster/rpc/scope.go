@@ -201,6 +201,9 @@ func (c caller) importAccount(ctx context.Context, req *rpcpb.Request) (*rpcpb.R
 	if err := c.key.CheckImport(ctx, c.v.Routed, &in, generates); err != nil {
 		return nil, err
 	}
+	if err := c.v.CheckTransfer(ctx, in); err != nil {
+		return nil, err
+	}
 	a, created, err := c.v.Routed.Import(ctx, in)
 	if errors.Is(err, model.ErrExists) && c.sees(ctx, in.Ref) != nil {
 		err = model.ErrExists // without the reason, which describes the account

@@ -3,6 +3,7 @@ package rpc_test
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"errors"
 	"reflect"
 	"strconv"
@@ -122,6 +123,28 @@ func TestServicesImportOnlyIntoTheTenantsOwnIntegration(t *testing.T) {
 		}
 		if m := r.answer(t, "github", importOf("acme", "github~acme")); m.GetImported() == nil {
 			t.Errorf("import into the tenant's own integration: %v", m.GetError().GetCode())
+		}
+	})
+}
+
+func TestServicesCannotImportAForbiddenTransfer(t *testing.T) {
+	inRig(t, rpc.RoleClient, func(t *testing.T, w *world, r *rig) {
+		services := w.services()
+		services.CheckTransfer = func(_ context.Context, in model.Import) error {
+			if in.Integration == "slack" {
+				return model.ErrExists
+			}
+			return nil
+		}
+		r.server.Provide(services)
+		if code := r.answer(t, "admin", importOf("acme", "slack")).GetError().GetCode(); code != rpcpb.Code_CODE_EXISTS {
+			t.Errorf("a forbidden transfer: %v", code)
+		}
+		if code := r.answer(t, "github", importOf("acme", "slack")).GetError().GetCode(); code != rpcpb.Code_CODE_NOT_FOUND {
+			t.Errorf("a forbidden transfer outside the key's scope: %v", code)
+		}
+		if m := r.answer(t, "admin", importOf("acme", "github")); m.GetImported() == nil {
+			t.Errorf("an import that is no transfer: %v", m.GetError().GetCode())
 		}
 	})
 }

@@ -5,7 +5,6 @@ import (
 
 	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/connect/exchange"
-	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/feature"
 )
@@ -37,6 +36,10 @@ func (core *Core) exchangerAt(node string) rpc.Exchanger {
 	return core.Member.Peers().ExchangerAt(node)
 }
 
-func (core *Core) checkImportTransfer(ctx context.Context, in *integration.Integration, what model.Import) error {
+func (core *Core) checkImportTransfer(ctx context.Context, what model.Import) error {
+	in, ok := core.Registry.Integrations.Integration(what.Integration)
+	if !ok {
+		return model.ErrNotFound
+	}
 	return exchange.CheckImportTransfer(ctx, core.intake, in, what)
 }

@@ -65,7 +65,7 @@ func (req *request) checkImport(ctx context.Context, in *model.Import) error {
 	if err != nil || req.a.CheckTransfer == nil {
 		return err
 	}
-	return req.a.CheckTransfer(ctx, of, *in)
+	return req.a.CheckTransfer(ctx, *in)
 }
 
 // scoped returns the error of an import without the reason that describes the existing account, if

@@ -141,7 +141,7 @@ type Deps struct {
 	// HasNodeBefore13 is the same for release 1.3.0.
 	HasNodeBefore13 func() bool
 	// CheckTransfer refuses an import that the integration's on_transfer forbids; nil: none is refused.
-	CheckTransfer func(context.Context, *integration.Integration, model.Import) error
+	CheckTransfer func(context.Context, model.Import) error
 	// Rates limits the requests of API keys; nil: there is no limit.
 	Rates       *access.Rates
 	Grants      Grants
