@@ -42,6 +42,10 @@ func (s *System) HoldersInShard(ctx context.Context, shard int, q model.GrantQue
 	if err != nil {
 		return 0, err
 	}
+	if id, ok := bytes.CutPrefix(q.ID, []byte(unidentifiedGrant)); ok {
+		n, err := sh.countUnidentified(ctx, string(id))
+		return min(n, q.AtMost), err
+	}
 	if q.Resume {
 		if err := sh.revoker.ResumeGrant(ctx, q.ID); err != nil {
 			return 0, err

@@ -224,7 +224,7 @@ func (s *System) lookUpIfWanted(l accountLookup) {
 	l.again = l.again && protocol.CallsQuestionProfile(&rec, in, time.Now())
 	if s.wantsDescription(l) {
 		attempt, isNew := s.descriptions.Begin(rec.Ref, s.basisOf(&rec), false, time.Now())
-		// Until the person is known, the revocation of another of their accounts cannot spare this one (I9).
+		// Until the person is known, the revocations of other accounts wait for this one (I9).
 		described := l
 		sameRequestNamesPerson := profilerules.Of(&in.Entry).PersonPath() != "" && protocol.WantsLookup(&rec, in, l.answer, time.Now())
 		described.person = l.person || sameRequestNamesPerson || rec.Grant.Identity.PersonOf(rec.Imports.Hash).Incomplete

@@ -85,6 +85,7 @@ func (a *account) commit(d *protocol.Draft) error {
 	defer a.view.replacing.Store(false)
 	rev, err := a.shard.store.Commit(sys.commitContext(), *change)
 	a.shard.revoker.Index(change.Revoke...)
+	a.shard.indexUnidentified(&change.After)
 	if err != nil {
 		sys.counters.CommitFailures.Add(1)
 		a.loaded = false

@@ -57,12 +57,16 @@ func (r revokerAccounts) Holders(ctx context.Context, q model.GrantQuery) (int, 
 	return r.shard.sys.holders(ctx, q)
 }
 
-func (r revokerAccounts) IdentifyGrant(ctx context.Context, rec *model.Account) {
+func (r revokerAccounts) IdentifyGrant(ctx context.Context, rec *model.Account) (mayLearn bool) {
 	sys := r.shard.sys
-	if protocol.WantsLookup(rec, sys.integration(rec.Integration), nil, time.Now()) {
-		found, _ := sys.findPerson(ctx, accountLookup{rec: rec})
-		rec.Grant.ID, rec.Grant.SecondID = found.ID, found.SecondID
+	in := sys.integration(rec.Integration)
+	hasFailed := rec.State == model.StateActive && rec.Grant.Identity.PersonOf(rec.Imports.Hash).Incomplete
+	if !hasFailed && !protocol.WantsLookup(rec, in, nil, time.Now()) {
+		return false
 	}
+	found, _ := sys.findPerson(ctx, accountLookup{rec: rec})
+	rec.Grant.ID, rec.Grant.SecondID = found.ID, found.SecondID
+	return found.PersonIncomplete && canBeAsked(in) && rec.CanServe(0, time.Now())
 }
 
 func (r revokerAccounts) IsBeingDeleted(rec *model.Account) bool {

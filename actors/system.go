@@ -183,6 +183,8 @@ type shard struct {
 	newTokens schedule.TokenRate
 	// revoker ends grants of disconnected accounts at their providers.
 	revoker *revocation.Revoker
+	// unidentified is nil until this node leads the shard.
+	unidentified atomic.Pointer[unidentifiedIndex]
 	// awaitsLookupSearch is set while the shard is in the system's lookupSearches.
 	awaitsLookupSearch atomic.Bool
 	// lookupSearchDone is set once such a search is complete. Leading the shard again then causes no other.
@@ -287,6 +289,7 @@ func (s *System) Lead(shard int, term uint64) {
 	sh := s.shards[shard]
 	sh.ledSince.Store(new(time.Now()))
 	sh.revoker.ResetIndex()
+	sh.unidentified.Store(newUnidentifiedIndex())
 	sh.tell(leadShard{term})
 	sh.term.Store(term)
 	sh.sched.Start()

@@ -16,18 +16,41 @@ const (
 	promptLookups = 3
 	// The pauses after a provider has failed to answer, and after it has named nobody.
 	failedLookupPause, emptyLookupPause = 24 * time.Hour, 30 * 24 * time.Hour
+	// awaitedLookupPause replaces failedLookupPause while revocations wait for the account.
+	awaitedLookupPause = time.Minute
 )
+
+// PersonWait bounds both how long a revocation waits for the provider to name people, and how long a new account can
+// delay revocations. It leaves most of [model.RevocationRetryPeriod] for the revocation itself.
+const PersonWait = 6 * time.Hour
+
+// AwaitsPerson reports whether a new account lacks the id of its grant because the provider has not answered yet.
+func AwaitsPerson(rec *model.Account, now time.Time) bool {
+	if len(rec.Grant.ID) > 0 || !canLearnPerson(rec) || now.Sub(rec.CreatedAt) >= PersonWait {
+		return false
+	}
+	p := rec.Grant.Identity.PersonOf(rec.Imports.Hash)
+	return p.Incomplete || p.Lookups == 0
+}
+
+func canLearnPerson(rec *model.Account) bool {
+	return rec.Kind == model.KindOAuth2 && rec.State == model.StateActive && !rec.Handover.Observed
+}
 
 // WantsLookup reports whether it is time to look for the person of an account. answer is that of the refresh
 // which has just brought the account's access token, or nil.
 func WantsLookup(rec *model.Account, in *integration.Integration, answer *model.Grant, now time.Time) bool {
-	if rec.Kind != model.KindOAuth2 || rec.State != model.StateActive || rec.Handover.Observed {
+	if !canLearnPerson(rec) {
 		return false
 	}
 	p := rec.Grant.Identity.PersonOf(rec.Imports.Hash)
 	switch since := now.Sub(p.LookedUpAt); {
 	case p.Incomplete:
-		return p.Lookups < promptLookups || since >= failedLookupPause
+		pause := failedLookupPause
+		if AwaitsPerson(rec, now) {
+			pause = awaitedLookupPause
+		}
+		return p.Lookups < promptLookups || since >= pause
 	case p.Known():
 		if answer == nil || p.Lookups >= promptLookups {
 			return false

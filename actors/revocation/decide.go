@@ -21,15 +21,6 @@ func (r *Revoker) integration(id string) *integration.Integration {
 	return unknown
 }
 
-// identifyGrant finds the grant's id if the account has left before it learned its person.
-func (r *Revoker) identifyGrant(ctx context.Context, v *model.Revocation) {
-	a := &v.Account
-	needsID := a.Revoke.KeepsSharedGrant() && a.Revoke != model.RevokeDiscarded && !isLate(v)
-	if needsID && len(a.Grant.ID) == 0 && v.Tries == 0 {
-		r.cfg.Accounts.IdentifyGrant(ctx, a)
-	}
-}
-
 // decide says whether a grant has to be revoked now, and what the history will say. Many
 // providers have one grant for a person and a client. Revoking it would invalidate what the person
 // has authorised since, or for another account.
@@ -115,8 +106,11 @@ func (r *Revoker) spareOthers(ctx context.Context, res result, in *integration.I
 
 // mayRevokeOthers reports whether the provider has a revocation that may reach further than its token.
 func mayRevokeOthers(in *integration.Integration) bool {
-	canRevoke := in.Entry.RevocationURL != "" || in.Entry.TokenURL == "" // Without either, metadata name the endpoints.
-	return canRevoke && !revocationrules.Of(&in.Entry).RevokesSingleTokens()
+	return canRevoke(in) && !revocationrules.Of(&in.Entry).RevokesSingleTokens()
+}
+
+func canRevoke(in *integration.Integration) bool {
+	return in.Entry.RevocationURL != "" || in.Entry.TokenURL == "" // Without either, metadata name the endpoints.
 }
 
 // mayRevokeNewGrant reports whether a revocation may invalidate what its account has got since, in a way that counting the

@@ -38,6 +38,7 @@ func (r *Revoker) Discard(ctx context.Context, what model.Import) error {
 	if what.Refused != "" {
 		return r.noteRefused(ctx, rec, what.Refused)
 	}
+	rec.Grant.Identity = what.Identity
 	revoke := protocol.ToRevoke(model.NewID(), rec, now)
 	if len(revoke) == 0 {
 		return nil

@@ -10,6 +10,7 @@
 //  1. revoker.go: its time has come, and try.go begins a try.
 //  2. decide.go: it is skipped if it could revoke a grant that is in use. holders.go asks the other shards about that.
 //     sametoken.go asks for the holders of the very tokens, if the provider revokes no others.
+//     unidentified.go has it wait while the provider has yet to name a possible holder.
 //     organisations.go then removes the account's organisations from the grant, by the rules of organisationuse.go.
 //  3. livetoken.go: the provider is asked, after a refresh if it accepts only a live access token.
 //  4. result.go: the result goes into the account's history, and the tokens are destroyed.

@@ -54,7 +54,11 @@ type Accounts interface {
 	// [Revoker.ResumeGrant] before it answers.
 	Holders(ctx context.Context, q model.GrantQuery) (int, error)
 	// IdentifyGrant sets the ids of the grant in a record that has none, if a lookup finds them. It stores nothing.
-	IdentifyGrant(ctx context.Context, rec *model.Account)
+	// mayLearn is true if the lookup has failed, and a later one may succeed.
+	IdentifyGrant(ctx context.Context, rec *model.Account) (mayLearn bool)
+	// UnidentifiedGrants returns the ids under which Holders counts the accounts that still await their person, and that
+	// a revocation with the integration's OAuth client could reach. Counting them also has them looked up.
+	UnidentifiedGrants(in *integration.Integration) [][]byte
 	// IsBeingDeleted reports whether the account's tenant or its user is being deleted.
 	IsBeingDeleted(rec *model.Account) bool
 }

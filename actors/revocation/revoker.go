@@ -128,8 +128,11 @@ func (r *Revoker) pause(integration string, now time.Time) (pause time.Duration,
 
 // tooOld reports whether a revocation was tried for long enough.
 func (r *Revoker) tooOld(v model.Revocation) bool {
-	last := v.Since.Add(model.RevocationRetryPeriod)
-	return r.hasPassed(last, time.Now()) && time.Since(*r.since.Load()) >= overdueWindow
+	return r.hasTriedFor(v, model.RevocationRetryPeriod)
+}
+
+func (r *Revoker) hasTriedFor(v model.Revocation, period time.Duration) bool {
+	return r.hasPassed(v.Since.Add(period), time.Now()) && time.Since(*r.since.Load()) >= overdueWindow
 }
 
 func (r *Revoker) hasPassed(t, now time.Time) bool {

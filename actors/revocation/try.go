@@ -25,8 +25,7 @@ func (r *Revoker) try(ctx context.Context, e model.Due) (done bool) {
 	if v.Account.Revoke == model.RevokeDeferred {
 		return r.keepWaiting(ctx, v)
 	}
-	r.identifyGrant(ctx, &v)
-	res, err := r.decide(ctx, v)
+	res, err := r.identifyAndDecide(ctx, &v)
 	if err == nil && res.what == model.WhatRevoked {
 		v, err = r.revokeUnderPermit(ctx, v)
 		res.revocation = v
@@ -49,7 +48,7 @@ func (r *Revoker) try(ctx context.Context, e model.Due) (done bool) {
 		res.skip(model.ReasonNoRevocation, "the provider has no way to revoke; the grant may live on until the customer removes the app there")
 	case errors.Is(err, errRefreshing):
 		return r.scheduleRetry(ctx, v, v.Account.Claim.Lifetime)
-	case isRetryable(err) && !r.tooOld(v):
+	case errors.Is(err, errUnidentified), isRetryable(err) && !r.tooOld(v):
 		return r.scheduleRetry(ctx, v, min(retryAfter(err), r.cfg.Policy.MaxRetryAfter))
 	case errors.Is(err, errHolders):
 		res.skip("", "the shards could not be asked for a day whether another account holds the grant")

@@ -76,9 +76,6 @@ type judge struct {
 	installsOf map[string][]string
 	isPaused   bool
 	sawProbe   bool
-	// hasRemovedUnknown is set once the application has had a grant revoked while grantd did not know every person.
-	hasRemovedUnknown bool
-	mayBeUnknownUntil time.Time
 }
 
 func newJudge(p *player) *judge {
@@ -115,13 +112,6 @@ func (j *judge) begin(i int) {
 		j.isOnlyUnnamed[i] = len(j.steps) == 1 && !j.isPaused
 	}
 	j.isPaused = j.isPaused || s.kind == "pause"
-	if s.kind == "identity-fails" {
-		j.mayBeUnknownUntil = time.Now().Add(2 * time.Minute)
-	}
-	for _, name := range accountNames {
-		isUnknown := j.accounts[name].isActive() && !j.accounts[name].knowsPerson() || j.isUnclear[i] && j.aimedAt[name]
-		j.hasRemovedUnknown = j.hasRemovedUnknown || (isUnknown || time.Now().Before(j.mayBeUnknownUntil)) && j.wasRemoved(name)
-	}
 }
 
 // areOrderedTwins reports whether two overlapping steps are the same plain link, and grantd can know their order.
@@ -332,7 +322,6 @@ func (j *judge) checkToken(had, a seenAccount) string {
 	case g.Invalidated == stricttest.ByUninstall && j.hidesUninstall(had, a):
 	case g.Invalidated != stricttest.ByRevocation && j.isPaused: // The provider cannot be asked.
 	case g.Invalidated == stricttest.ByUninstall && j.isUninstallUnclear():
-	case g.Invalidated == stricttest.ByRevocation && j.hasRemovedUnknown:
 	case j.historyHas(a.Tenant+"/"+a.ID, "has no outcome"): // Its refresh token is in doubt, and must rest.
 	default:
 		return fmt.Sprintf("is active with a token that %s has invalidated", g.Invalidated)
@@ -417,10 +406,10 @@ func (j *judge) checkLoss(name string, had seenAccount, now map[string]seenAccou
 		return ""
 	}
 	isTransferred := slices.ContainsFunc(accountNames, func(other string) bool { return other != name && now[other].grant.Name == earlier.Name })
-	if earlier.Invalidated == stricttest.ByRevocation && !a.works() && had.knowsPerson() && !j.hasRemovedUnknown {
+	if earlier.Invalidated == stricttest.ByRevocation && !a.works() {
 		return "has lost its grant by a revocation"
 	}
-	if earlier.Invalidated == "" && !a.works() && !isTransferred && len(j.steps) == 1 && !j.hasRemovedUnknown {
+	if earlier.Invalidated == "" && !a.works() && !isTransferred && len(j.steps) == 1 {
 		return "has given up a grant that is still valid"
 	}
 	step := j.steps[0]

@@ -1,0 +1,69 @@
+package revocation
+
+import (
+	"context"
+	"errors"
+
+	"github.com/grantd/grantd/actors/protocol"
+	"github.com/grantd/grantd/internal/integration"
+	"github.com/grantd/grantd/internal/model"
+)
+
+// That a grant has no other holder is evidence only once the provider has named the people (I9). Until then the
+// revocation is tried again, for at most [protocol.PersonWait].
+
+var errUnidentified = errors.New("the provider has yet to name the person of an account that may share the grant")
+
+// identifyAndDecide is like [Revoker.decide], but returns an error in place of a revocation that has to wait. It adds
+// the grant's id to v if the account has left before it learned its person.
+func (r *Revoker) identifyAndDecide(ctx context.Context, v *model.Revocation) (result, error) {
+	// This comes first, because an account that is identified between the two questions must not escape both.
+	wait := r.checkIdentified(ctx, v)
+	res, err := r.decide(ctx, *v)
+	if err == nil && res.what == model.WhatRevoked {
+		err = wait
+	}
+	return res, err
+}
+
+// checkIdentified returns nil if the revocation need not wait for the provider to name anybody.
+func (r *Revoker) checkIdentified(ctx context.Context, v *model.Revocation) error {
+	a := &v.Account
+	if !a.Revoke.KeepsSharedGrant() || r.hasTriedFor(*v, protocol.PersonWait) {
+		return nil
+	}
+	mayLearn := false
+	if needsLookup(v) {
+		mayLearn = r.cfg.Accounts.IdentifyGrant(ctx, a)
+	}
+	switch in := r.integration(a.Integration); {
+	case !canRevoke(in):
+		return nil
+	case len(a.Grant.ID) > 0:
+		return r.checkOthersIdentified(ctx, a, in)
+	case mayLearn:
+		return errUnidentified
+	}
+	return nil
+}
+
+// needsLookup reports whether the person of a revocation's own grant has to be looked for.
+func needsLookup(v *model.Revocation) bool {
+	a := &v.Account
+	consentHasAsked := a.Revoke == model.RevokeDiscarded && !a.Grant.Identity.Person().Incomplete
+	return len(a.Grant.ID) == 0 && !isLate(v) && !consentHasAsked
+}
+
+func (r *Revoker) checkOthersIdentified(ctx context.Context, a *model.Account, in *integration.Integration) (err error) {
+	found := false
+	if mayRevokeOthers(in) {
+		found, err = r.isAwaited(ctx, a.Integration, a)
+	}
+	if !found && err == nil {
+		found, err = r.hasHolder(ctx, model.GrantQuery{}, r.cfg.Accounts.UnidentifiedGrants(in)...)
+	}
+	if found {
+		return errUnidentified
+	}
+	return err
+}
