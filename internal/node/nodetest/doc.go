@@ -17,7 +17,7 @@
 // Methods that take no node's name use n1. Those that return no error fail the test.
 //
 // The provider is that of package strict. A scenario that needs other answers writes an http.Handler, and sets
-// Options.Providers to the result of [Serve].
+// Options.Providers to the result of [Serve]. Options.Webhooks does the same for a receiver of webhooks.
 //
 // Virtual time still costs processor time, mostly for heartbeats. Set Options.Alone unless the scenario is about several
 // nodes, and Options.RareHeartbeats if a cluster lives for more than a few minutes.
