@@ -57,13 +57,10 @@ func newUnidentifiedIndex() *unidentifiedIndex {
 	return &unidentifiedIndex{turn: make(chan struct{}, 1), isRead: map[string]bool{}, refs: map[string]map[model.Ref]struct{}{}}
 }
 
-// awaitsPerson reports whether a lookup or the first refresh may soon name the person of an account.
+// awaitsPerson reports whether a lookup may soon name the person of an account. A refresh can do that too, but waiting
+// for one would let every import delay revocations while nothing fails.
 func (s *System) awaitsPerson(rec *model.Account) bool {
-	if !protocol.AwaitsPerson(rec, time.Now()) {
-		return false
-	}
-	awaitsFirstRefresh := rec.Renews() && !rec.Credential.Authorised && rec.Credential.LastRefreshAt.IsZero()
-	return awaitsFirstRefresh || canBeAsked(s.integration(rec.Integration))
+	return protocol.AwaitsPerson(rec, time.Now()) && canBeAsked(s.integration(rec.Integration))
 }
 
 // indexUnidentified must follow each write of a record, even if that has failed.
@@ -124,7 +121,7 @@ func (sh *shard) countUnidentified(ctx context.Context, id string) (n int, err e
 			continue
 		}
 		n++
-		if rec.CanServe(0, time.Now()) && canBeAsked(sh.sys.integration(id)) {
+		if rec.CanServe(0, time.Now()) {
 			sh.sys.queueLookup(accountLookup{rec: &rec, person: true})
 		}
 	}

@@ -62,6 +62,7 @@ func TestARevocationWaitsUntilPeopleAreIdentified(t *testing.T) {
 		person, client   string // of the account that stays; with a client, it has another integration
 		request          string // in place of the plain disconnect
 		imported         bool
+		lacksUserinfo    bool // the integration of the imported account
 		clustered        bool
 		restarts, lasts  bool
 		want             string
@@ -72,6 +73,7 @@ func TestARevocationWaitsUntilPeopleAreIdentified(t *testing.T) {
 		"both, of different people":  {leaving: down, staying: down, person: "bob", want: delayed},
 		"neither":                    {person: "bob", want: atOnce},
 		"an import":                  {staying: down, person: "ada", imported: true, want: spared},
+		"an import without userinfo": {person: "bob", imported: true, lacksUserinfo: true, want: atOnce},
 		"in a cluster":               {staying: down, person: "ada", clustered: true, want: spared},
 		"a restart":                  {staying: down, person: "ada", restarts: true, want: spared},
 		"a restart with both":        {leaving: down, staying: down, person: "ada", restarts: true, want: spared},
@@ -125,7 +127,15 @@ func TestARevocationWaitsUntilPeopleAreIdentified(t *testing.T) {
 				switch {
 				case c.imported:
 					grant := model.OAuthGrant{AccessToken: model.NewSecret(c.person + ".globex")}
-					_, _, err := r.Core("n1").Accounts().Import(t.Context(), model.Import{Ref: model.Ref{Tenant: "globex", ID: "crm"}, Integration: "first", Credential: grant})
+					spec := directorySpec("client")
+					if c.lacksUserinfo {
+						delete(spec.Overrides, "userinfo_url")
+						grant.RefreshToken = model.NewSecret("unused")
+					}
+					r.Integrate("second", spec)
+					_, _, err := r.Core("n1").Accounts().Import(t.Context(), model.Import{
+						Ref: model.Ref{Tenant: "globex", ID: "crm"}, Integration: "second", Credential: grant, ExpiresAt: time.Now().Add(24 * time.Hour),
+					})
 					r.Must(err)
 				case c.client != "":
 					r.Integrate("second", directorySpec(c.client))
