@@ -53,11 +53,12 @@ func (j *judge) checkUntouched(name string, had, a seenAccount) string {
 	code, hasLost := j.lostTo[name]
 	isLongUninstalled := hasLost && code == "" && j.beganAt[j.steps[0]].Sub(j.lostAt[name]) > time.Minute
 	isTenantAsked := slices.ContainsFunc(accountNames, func(other string) bool { return j.aimedAt[other] && strings.HasPrefix(other, a.Tenant+"/") })
+	hasOwnGrant := a.grant.Code != "" && j.p.steps[stepOf(a.grant.Code)].tenant() == a.Tenant // Its link may have expired only now.
 	isCalm := !j.hasUnclearSince(0) && !j.happenedSince(0, "import", "uninstall")
 	switch {
 	case !had.isGone() && a.State == wire.StateDisconnected && !j.wasRemoved(name) && !isClaimed:
 		return "was disconnected, although no claim has taken its tokens"
-	case isLongUninstalled && a.isActive() && !isTenantAsked && !j.hasStep("install"):
+	case isLongUninstalled && a.isActive() && !isTenantAsked && !hasOwnGrant && !j.hasStep("install"):
 		return "was uninstalled, and has got the grant of another tenant's request"
 	case isCalm && j.p.steps[j.steps[0]].kind == "confirm" && had.works() && had.grant.Name == a.grant.Name && had.token != a.token:
 		return "was refreshed because of a confirmation"

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/grantd/grantd/bench/strict/stricttest"
@@ -75,7 +76,7 @@ type judge struct {
 	// installsOf has the installs that are about an account of each tenant.
 	installsOf map[string][]string
 	isPaused   bool
-	sawProbe   bool
+	sawProbe   atomic.Bool
 }
 
 func newJudge(p *player) *judge {
@@ -275,16 +276,20 @@ func (j *judge) checkUseOfTokens(now map[string]seenAccount) string {
 		}
 		holders[a.grant.Name] = name
 	}
-	mayRetry := len(j.p.market.Violations(false)) > 0 && j.hasProbed()
-	return strings.Join(j.p.market.Violations(mayRetry), "; ")
+	j.noteProbes()
+	return strings.Join(j.p.market.Violations(j.sawProbe.Load()), "; ")
 }
 
-// hasProbed reports whether the failures have ever looked like an incident, in which refused tokens are tried again.
-func (j *judge) hasProbed() bool {
-	for _, name := range accountNames {
-		j.sawProbe = j.sawProbe || j.historyHas(name, "probe of an incident")
+// noteProbes records whether the failures have looked like an incident, in which refused tokens are tried again.
+func (j *judge) noteProbes() {
+	if j.sawProbe.Load() || len(j.p.market.Violations(false)) == 0 {
+		return
 	}
-	return j.sawProbe
+	for _, name := range accountNames {
+		if j.historyHas(name, "probe of an incident") {
+			j.sawProbe.Store(true)
+		}
+	}
 }
 
 func (j *judge) historyHas(name, detail string) bool {

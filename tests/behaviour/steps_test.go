@@ -332,6 +332,7 @@ func (p *player) deleteInstalls() {
 }
 
 func (p *player) deleteTenant(i int, s scriptStep) {
+	p.judge.noteProbes() // The deletion erases the histories that show them.
 	deletion, err := p.backend(i).DeleteTenant(p.t.Context(), s.tenant())
 	p.replied(i, replyOf(err))
 	for range 300 {
