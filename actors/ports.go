@@ -81,9 +81,9 @@ type Organisations interface {
 	RemoveConnection(ctx context.Context, r model.TokenRequest, connection string) error
 	// UsedInShard asks the leader of a shard; see [System.OrganisationsUsedInShard].
 	UsedInShard(ctx context.Context, shard int, q model.OrganisationQuery) ([]string, error)
-	// HasUnconfirmedGrant reports whether a link or an install holds one of the grants, or an unidentified one of the
-	// integration, and may still give it to an account. It knows of all that held a grant before the call.
-	HasUnconfirmedGrant(ctx context.Context, integration string, grantIDs [][]byte) (bool, error)
+	// HasUnconfirmedGrant reports whether a link or an install holds such a grant, and may still give it to an
+	// account. It knows of all that held a grant before the call.
+	HasUnconfirmedGrant(ctx context.Context, q model.WaitingGrantQuery) (bool, error)
 }
 
 // Provider asks authorization servers. Errors of Refresh and Verify are always

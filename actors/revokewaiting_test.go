@@ -19,8 +19,8 @@ type unconfirmedGrant struct {
 	id []byte
 }
 
-func (u unconfirmedGrant) HasUnconfirmedGrant(_ context.Context, _ string, ids [][]byte) (bool, error) {
-	return slices.ContainsFunc(ids, func(id []byte) bool { return slices.Equal(id, u.id) }), nil
+func (u unconfirmedGrant) HasUnconfirmedGrant(_ context.Context, q model.WaitingGrantQuery) (bool, error) {
+	return slices.ContainsFunc(q.IDs, func(id []byte) bool { return slices.Equal(id, u.id) }), nil
 }
 
 func TestATokenIsNotRevokedWhileAnInactiveAccountMayNeedIt(t *testing.T) {

@@ -90,7 +90,7 @@ func (c *cluster) EnsureOwned(context.Context) error { return c.ownerErr }
 
 func (c *cluster) IsBeingDeleted(*model.Account) bool { return c.isBeingDeleted }
 
-func (c *cluster) HasUnconfirmedGrant(context.Context, string, [][]byte) (bool, error) {
+func (c *cluster) HasUnconfirmedGrant(context.Context, model.WaitingGrantQuery) (bool, error) {
 	return c.hasWaitingLink, nil
 }
 

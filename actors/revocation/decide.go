@@ -86,7 +86,7 @@ func (r *Revoker) spareOthers(ctx context.Context, res result, in *integration.I
 	}
 	res.revealsOthers = true
 	if a.Revoke != model.RevokeDiscarded { // Whoever discards a grant has looked for waiting ones.
-		if awaited, err := r.isAwaited(ctx, "", a); awaited || err != nil {
+		if awaited, err := r.isAwaited(ctx, model.WaitingGrantQuery{IDs: grantIDs(a)}); awaited || err != nil {
 			res.spared, res.deferred = true, r.defers(a, in)
 			res.skip(model.ReasonGrantShared, "a link or an install that waits for its account has the same grant, which a revocation would end")
 			return res, err

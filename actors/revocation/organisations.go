@@ -150,7 +150,7 @@ func (m *removal) unusedOf(ctx context.Context, all []model.Organisation) ([]mod
 	defer cancel()
 	a := &m.v.Account
 	// Links come first, because a link keeps its grant until the account is stored.
-	held, err := m.cfg.Organisations.HasUnconfirmedGrant(ctx, a.Integration, grantIDs(a))
+	held, err := m.cfg.Organisations.HasUnconfirmedGrant(ctx, model.WaitingGrantQuery{IDs: grantIDs(a), UnidentifiedOf: a.Integration})
 	if err != nil {
 		return nil, fmt.Errorf("%w: %v", errUsers, err) // The cause must not decide about a retry.
 	}

@@ -29,7 +29,7 @@ func (doubts) Open(context.Context, *model.Account) (model.Profile, error) {
 	return model.Profile{Organisations: []model.Organisation{{ID: "org-1", Connection: "c-1"}}}, nil
 }
 
-func (d doubts) HasUnconfirmedGrant(context.Context, string, [][]byte) (bool, error) {
+func (d doubts) HasUnconfirmedGrant(context.Context, model.WaitingGrantQuery) (bool, error) {
 	return d.unconfirmed, d.links
 }
 

@@ -93,7 +93,7 @@ type Organisations interface {
 	Seal(ctx context.Context, a *model.Account, p model.Profile) error
 	Describe(ctx context.Context, q model.Inquiry) (model.Grant, error)
 	RemoveConnection(ctx context.Context, r model.TokenRequest, connection string) error
-	HasUnconfirmedGrant(ctx context.Context, integration string, grantIDs [][]byte) (bool, error)
+	HasUnconfirmedGrant(ctx context.Context, q model.WaitingGrantQuery) (bool, error)
 	// Used returns the ids of the query's organisations that an account of any shard may use. It fails unless the
 	// shards' leaders have answered.
 	Used(ctx context.Context, q model.OrganisationQuery) ([]string, error)

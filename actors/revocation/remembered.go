@@ -41,7 +41,7 @@ func (r *Revoker) decideReplaced(ctx context.Context, res result, rec *model.Acc
 	if isOwnPerson && !a.Revoke.KeepsSharedGrant() {
 		return res, nil
 	}
-	if awaited, err := r.isAwaited(ctx, a.Integration, a); err != nil {
+	if awaited, err := r.isAwaited(ctx, model.WaitingGrantQuery{IDs: grantIDs(a), UnidentifiedOf: a.Integration}); err != nil {
 		return res, err
 	} else if awaited {
 		return res.leave(model.OtherShared, "a consent that waits for its account may use it"), nil

@@ -44,16 +44,15 @@ func (r *Revoker) hasTokenHolder(ctx context.Context, a *model.Account) (bool, e
 	return r.hasHolder(ctx, q, ids...)
 }
 
-// isAwaited reports whether a link or an unclaimed install holds a grant of a record's person, which may have the same
-// tokens. Ask it before the accounts, because a link keeps its grant until the account is stored. An
-// unidentified grant of the integration counts too, unless integration is empty.
-func (r *Revoker) isAwaited(ctx context.Context, integration string, a *model.Account) (bool, error) {
+// isAwaited reports whether a link or an unclaimed install holds such a grant. Ask it before the accounts, because a
+// link keeps its grant until the account is stored.
+func (r *Revoker) isAwaited(ctx context.Context, q model.WaitingGrantQuery) (bool, error) {
 	if r.cfg.Organisations == nil {
 		return false, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, holdersTimeout)
 	defer cancel()
-	awaited, err := r.cfg.Organisations.HasUnconfirmedGrant(ctx, integration, grantIDs(a))
+	awaited, err := r.cfg.Organisations.HasUnconfirmedGrant(ctx, q)
 	if err != nil {
 		return false, fmt.Errorf("%w: %w", errHolders, err)
 	}

@@ -12,6 +12,9 @@ import (
 // That a grant has no other holder is evidence only once the provider has named the people (I9). Until then the
 // revocation is tried again, for at most [protocol.PersonWait].
 
+// quietTries pass without a line in the log, because a healthy provider names a person within moments.
+const quietTries = 3
+
 var errUnidentified = errors.New("the provider has yet to name the person of an account that may share the grant")
 
 // identifyAndDecide is like [Revoker.decide], but returns an error in place of a revocation that has to wait. It adds
@@ -22,6 +25,9 @@ func (r *Revoker) identifyAndDecide(ctx context.Context, v *model.Revocation) (r
 	res, err := r.decide(ctx, *v)
 	if err == nil && res.what == model.WhatRevoked {
 		err = wait
+	}
+	if errors.Is(err, errUnidentified) && v.Tries == quietTries {
+		r.cfg.Logger.Warn("a revocation waits for the provider to name a person", "account", v.Account.Ref.String(), "integration", v.Account.Integration)
 	}
 	return res, err
 }
@@ -57,7 +63,7 @@ func needsLookup(v *model.Revocation) bool {
 func (r *Revoker) checkOthersIdentified(ctx context.Context, a *model.Account, in *integration.Integration) (err error) {
 	found := false
 	if mayRevokeOthers(in) {
-		found, err = r.isAwaited(ctx, a.Integration, a)
+		found, err = r.isAwaited(ctx, model.WaitingGrantQuery{IDs: grantIDs(a), UnidentifiedOf: a.Integration, OnlyIdentifiable: true})
 	}
 	if !found && err == nil {
 		found, err = r.hasHolder(ctx, model.GrantQuery{}, r.cfg.Accounts.UnidentifiedGrants(in)...)

@@ -44,7 +44,7 @@ func (d *directory) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 func directorySpec(client string) integration.Spec {
-	return integration.Spec{Provider: "custom", ClientID: client, Overrides: nodetest.Settings(
+	return integration.Spec{Provider: "custom", ClientID: client, ReturnOrigins: []string{"https://app.test"}, Overrides: nodetest.Settings(
 		`"authorization_url": "https://directory.example/authorize", "token_url": "https://directory.example/token"`,
 		`"revocation_url": "https://directory.example/revoke", "userinfo_url": "https://directory.example/userinfo"`,
 	)}
@@ -63,6 +63,7 @@ func TestARevocationWaitsUntilPeopleAreIdentified(t *testing.T) {
 		request          string // in place of the plain disconnect
 		imported         bool
 		lacksUserinfo    bool // the integration of the imported account
+		unconfirmed      bool // the staying grant still waits in its link
 		clustered        bool
 		restarts, lasts  bool
 		want             string
@@ -74,6 +75,8 @@ func TestARevocationWaitsUntilPeopleAreIdentified(t *testing.T) {
 		"neither":                    {person: "bob", want: atOnce},
 		"an import":                  {staying: down, person: "ada", imported: true, want: spared},
 		"an import without userinfo": {person: "bob", imported: true, lacksUserinfo: true, want: atOnce},
+		"an unconfirmed link":        {staying: down, person: "bob", unconfirmed: true, want: delayed},
+		"it refuses that link":       {staying: refused, person: "bob", unconfirmed: true, want: atOnce},
 		"in a cluster":               {staying: down, person: "ada", clustered: true, want: spared},
 		"a restart":                  {staying: down, person: "ada", restarts: true, want: spared},
 		"a restart with both":        {leaving: down, staying: down, person: "ada", restarts: true, want: spared},
@@ -97,6 +100,9 @@ func TestARevocationWaitsUntilPeopleAreIdentified(t *testing.T) {
 				r := nodetest.Start(t, nodetest.Options{Alone: !c.clustered, Shards: 2, RareHeartbeats: c.lasts, Providers: nodetest.Serve(d)})
 				consent := func(person, tenant, integration string) {
 					link := wire.NewLink{Tenant: tenant, Account: "crm", Integration: integration}
+					if c.unconfirmed && tenant == "globex" {
+						link.ConfirmURL = "https://app.test/confirm"
+					}
 					r.Invite(link).Answer("code", person+"."+tenant).Want("n1", connect.OutcomeDone)
 				}
 				remove := func(path string) int {

@@ -27,6 +27,8 @@ type held struct {
 	Grant   model.Sealed `json:"grant,omitempty"`
 	GrantID []byte       `json:"grant_id,omitempty"`
 	Until   time.Time    `json:"until"`
+	// PersonIncomplete is [model.Person.Incomplete], for readers who do not open Grant.
+	PersonIncomplete bool `json:"person_incomplete,omitempty"`
 	// Step is stepStarted until the application answers, and stepTaken from a confirmation until the account is
 	// stored. It ends as stepDone, or as stepFailed with a Reason. Each change is one conditional write, so a
 	// grant is never both confirmed and dropped for being late.
@@ -125,6 +127,7 @@ func (c *Connect) hold(ctx context.Context, name string, r *record, grant intake
 		sealed, err := c.sealer.Seal(ctx, r.heldLabel(name), model.NewSecret(string(plain)))
 		now.UsedAt = time.Now().UTC()
 		now.Held = &held{Code: hashOf("code", secret), Grant: sealed, GrantID: in.GrantID, SentAt: grant.SentAt, ReceivedAt: grant.ReceivedAt, Loan: grant.Loan}
+		now.Held.PersonIncomplete = in.Identity.Person().Incomplete
 		now.holdUntil(now.UsedAt.Add(ConfirmTTL))
 		if r.asksForChoice(&in) {
 			now.Held.Step, now.Held.Choices, now.Held.Flow = stepChoosing, len(in.Profile.Organisations), state
@@ -208,7 +211,10 @@ func (c *Connect) WaitingGrants(mayMatch func(record []byte) bool) (all []intake
 	err = c.eachHolding(mayMatch, func(name string, r *record) {
 		isInAccount := r.Held.Loan != nil || r.Held.Copy != nil && r.Held.Copy.Account != ""
 		if r.Held.Step != stepFailed && !isInAccount {
-			all = append(all, intake.Waiting{ID: name, Integration: r.Integration, GrantID: r.Held.GrantID, Target: r.ref(), User: r.User})
+			all = append(all, intake.Waiting{
+				ID: name, Integration: r.Integration, Target: r.ref(), User: r.User,
+				GrantID: r.Held.GrantID, IsIdentifiable: r.Held.PersonIncomplete,
+			})
 		}
 	})
 	return all, err

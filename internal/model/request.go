@@ -213,6 +213,15 @@ func (a *Account) TokenRequest(renewal, access Secret) TokenRequest {
 // Expired is the remaining lifetime of an access token that has expired.
 const Expired time.Duration = -1
 
+// WaitingGrantQuery asks whether a link or an unclaimed install holds one of some grants.
+type WaitingGrantQuery struct {
+	IDs [][]byte
+	// UnidentifiedOf is an integration whose grants count too if their person is not known.
+	UnidentifiedOf string
+	// OnlyIdentifiable leaves out those of them whose person is not going to be known soon.
+	OnlyIdentifiable bool
+}
+
 // GrantQuery asks how many active accounts hold a grant, or tokens that come from one
 // refresh token.
 type GrantQuery struct {

@@ -33,9 +33,9 @@ func (o actorOrganisations) UsedInShard(ctx context.Context, shard int, q model.
 	return o.core.organisationUsers().AtOwner(ctx, uint16(shard), q)
 }
 
-func (o actorOrganisations) HasUnconfirmedGrant(ctx context.Context, integration string, grantIDs [][]byte) (bool, error) {
+func (o actorOrganisations) HasUnconfirmedGrant(ctx context.Context, q model.WaitingGrantQuery) (bool, error) {
 	if err := o.core.Member.CatchUp(ctx); err != nil {
 		return false, err
 	}
-	return o.core.intake.IsAwaited(integration, grantIDs)
+	return o.core.intake.IsAwaited(q)
 }

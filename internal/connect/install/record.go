@@ -54,6 +54,8 @@ type record struct {
 	// External is a keyed hash that is equal for the installs of one external account.
 	External []byte `json:"external,omitempty"`
 	GrantID  []byte `json:"grant_id,omitempty"`
+	// PersonIncomplete is [model.Grant.PersonIncomplete], for readers who do not open Details.
+	PersonIncomplete bool `json:"person_incomplete,omitempty"`
 	// TakenBy is the existing account that has got the tokens, as tenant/id.
 	TakenBy string `json:"taken_by,omitempty"`
 	// Target is the account, as tenant/id, for which a link or an exchange has obtained a grant in stepIdentifying.

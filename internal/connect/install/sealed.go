@@ -82,6 +82,7 @@ func (s *Store) seal(ctx context.Context, id string, r *record, install *stored)
 		d.PersonIDs = append(d.PersonIDs, personID(person))
 	}
 	r.GrantID = g.ID
+	r.PersonIncomplete = g.PersonIncomplete
 	if r.Details, err = s.sealJSON(ctx, labelOf(id, model.FieldInstall), d); err != nil {
 		return err
 	}

@@ -203,7 +203,8 @@ func (s *Store) List(ctx context.Context, after string, limit int, sees func(int
 func (s *Store) WaitingGrants(mayMatch func(record []byte) bool) (all []intake.Waiting, err error) {
 	err = s.eachClaimable(mayMatch, func(id string, r *record) error {
 		if len(r.Tokens) > 0 {
-			all = append(all, intake.Waiting{ID: id, Integration: r.Integration, GrantID: r.GrantID})
+			isIdentifiable := r.PersonIncomplete && time.Since(r.CreatedAt) < identifyTime // It may stay unclaimed for days.
+			all = append(all, intake.Waiting{ID: id, Integration: r.Integration, GrantID: r.GrantID, IsIdentifiable: isIdentifiable})
 		}
 		return nil
 	})

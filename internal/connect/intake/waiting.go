@@ -19,6 +19,8 @@ type Waiting struct {
 	ID, Integration string
 	// GrantID is empty if the provider has not named the grant's person.
 	GrantID []byte
+	// IsIdentifiable is set if the request for the person has just failed, for a reason that may pass.
+	IsIdentifiable bool
 	// Target and User say for whom a link holds the grant.
 	Target model.Ref
 	User   string
@@ -47,21 +49,20 @@ func (s *Service) anyWaiting(mayMatch func(record []byte) bool, matches func(*Wa
 	return false, nil
 }
 
-// IsAwaited reports whether a waiting grant has one of some ids. Unless integration is empty, a grant of it whose
-// person is not known counts too.
-func (s *Service) IsAwaited(integration string, grantIDs [][]byte) (bool, error) {
+// IsAwaited reports whether a waiting grant matches a query.
+func (s *Service) IsAwaited(q model.WaitingGrantQuery) (bool, error) {
 	var texts [][]byte
-	for _, id := range grantIDs {
+	for _, id := range q.IDs {
 		texts = append(texts, base64.StdEncoding.AppendEncode(nil, id))
 	}
 	mayMatch := func(record []byte) bool {
-		return integration != "" || slices.ContainsFunc(texts, func(text []byte) bool { return bytes.Contains(record, text) })
+		return q.UnidentifiedOf != "" || slices.ContainsFunc(texts, func(text []byte) bool { return bytes.Contains(record, text) })
 	}
 	return s.anyWaiting(mayMatch, func(w *Waiting) bool {
 		if len(w.GrantID) == 0 {
-			return w.Integration == integration
+			return w.Integration == q.UnidentifiedOf && (w.IsIdentifiable || !q.OnlyIdentifiable)
 		}
-		return slices.ContainsFunc(grantIDs, func(id []byte) bool { return bytes.Equal(id, w.GrantID) })
+		return slices.ContainsFunc(q.IDs, func(id []byte) bool { return bytes.Equal(id, w.GrantID) })
 	})
 }
 
