@@ -25,6 +25,8 @@ const (
 	settleTime = 70 * time.Second
 	// recoveryTime is enough for its retries after the provider has failed.
 	recoveryTime = 5 * time.Minute
+	// earliestKeyCheck is the age from which an API key gets its daily check, at a random time.
+	earliestKeyCheck = time.Hour
 )
 
 // recorder is an installation of one version that notes all that passes between grantd and the others.
@@ -47,6 +49,7 @@ func record(t *testing.T, program string, s script) (steps []transcript.Step) {
 		r := &recorder{normaliser: newNormaliser(p.market), p: p, step: transcript.Step{}, cursor: "start"}
 		r.Remote = lockstep.Start(t, program, http.HandlerFunc(r.serveProvider))
 		p.setUp(r, wire.Secret(r.AdminKey))
+		began := time.Now()
 		for i, step := range s.steps {
 			p.do(i, step)
 			r.settle(step)
@@ -54,6 +57,9 @@ func record(t *testing.T, program string, s script) (steps []transcript.Step) {
 				r.Sleep(settleTime)
 			}
 			r.noteAccounts()
+			if s.mode == keyForms && time.Since(began) >= earliestKeyCheck {
+				return
+			}
 			steps = append(steps, r.step)
 			r.step = transcript.Step{}
 		}

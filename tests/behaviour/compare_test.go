@@ -115,7 +115,7 @@ func (c *comparison) playSeeds(t *testing.T, count uint64) {
 func (c *comparison) play(t *testing.T, s script) (failure string, used []*correction) {
 	earlier, later := record(t, c.earlier, s), record(t, c.checkout, s)
 	c.played.Add(int64(len(s.steps)))
-	for i, step := range s.steps {
+	for i, step := range s.steps[:min(len(earlier), len(later))] {
 		if hasIncident(earlier[i]) && hasIncident(later[i]) { // grantd draws the accounts that it tries again.
 			break
 		}
