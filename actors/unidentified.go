@@ -17,14 +17,26 @@ import (
 // An account whose person grantd is still asking for may hold any grant of its OAuth client. This file finds such
 // accounts, so that revocations can wait for them (I9).
 
-// unidentifiedGrant and an integration's id together are the id under which shards count those accounts. It is longer
-// than the id of a real grant, so nodes before 1.3.0 find no holder.
-const unidentifiedGrant = "the unidentified grants of the integration "
+// One of these and an integration's id together are the id under which shards count those accounts, or all active ones.
+// It is longer than the id of a real grant, so nodes before 1.3.0 find no holder.
+const (
+	unidentifiedGrant = "the unidentified grants of the integration "
+	anyGrant          = "the grants of all active accounts of the integration "
+)
 
 // maxLookupsPerQuery bounds the lookups that one try of a revocation causes in a shard.
 const maxLookupsPerQuery = 8
 
-func (r revokerAccounts) UnidentifiedGrants(in *integration.Integration) (ids [][]byte) {
+func (r revokerAccounts) UnidentifiedGrants(in *integration.Integration) [][]byte {
+	return r.idsForClient(unidentifiedGrant, in)
+}
+
+func (r revokerAccounts) AllGrants(in *integration.Integration) [][]byte {
+	return r.idsForClient(anyGrant, in)
+}
+
+// idsForClient returns an id for each integration that a revocation with another's OAuth client could reach.
+func (r revokerAccounts) idsForClient(prefix string, in *integration.Integration) (ids [][]byte) {
 	sys := r.shard.sys
 	if sys.describe == nil {
 		return nil
@@ -36,7 +48,7 @@ func (r revokerAccounts) UnidentifiedGrants(in *integration.Integration) (ids []
 			continue
 		}
 		if other.ClientID == in.ClientID || family != "" && family == rules.RevokedClients(other.ClientID) {
-			ids = append(ids, []byte(unidentifiedGrant+other.ID))
+			ids = append(ids, []byte(prefix+other.ID))
 		}
 	}
 	return ids

@@ -59,6 +59,8 @@ type Accounts interface {
 	// UnidentifiedGrants returns the ids under which Holders counts the accounts that still await their person, and that
 	// a revocation with the integration's OAuth client could reach. Counting them also has them looked up.
 	UnidentifiedGrants(in *integration.Integration) [][]byte
+	// AllGrants is like UnidentifiedGrants for all active accounts. Holders then reports only whether there is one.
+	AllGrants(in *integration.Integration) [][]byte
 	// IsBeingDeleted reports whether the account's tenant or its user is being deleted.
 	IsBeingDeleted(rec *model.Account) bool
 }

@@ -46,9 +46,10 @@ func (r *Revoker) checkIdentified(ctx context.Context, v *model.Revocation) erro
 	case !canRevoke(in):
 		return nil
 	case len(a.Grant.ID) > 0:
-		return r.checkOthersIdentified(ctx, a, in)
+		waiting := model.WaitingGrantQuery{IDs: grantIDs(a), UnidentifiedOf: a.Integration, OnlyIdentifiable: true}
+		return r.checkNoHolder(ctx, in, waiting, r.cfg.Accounts.UnidentifiedGrants(in))
 	case mayLearn:
-		return errUnidentified
+		return r.checkNoHolder(ctx, in, model.WaitingGrantQuery{AllOf: a.Integration}, r.cfg.Accounts.AllGrants(in))
 	}
 	return nil
 }
@@ -60,13 +61,14 @@ func needsLookup(v *model.Revocation) bool {
 	return len(a.Grant.ID) == 0 && !isLate(v) && !consentHasAsked
 }
 
-func (r *Revoker) checkOthersIdentified(ctx context.Context, a *model.Account, in *integration.Integration) (err error) {
+// checkNoHolder returns errUnidentified if a waiting grant matches the query, or an account counts under one of the ids.
+func (r *Revoker) checkNoHolder(ctx context.Context, in *integration.Integration, waiting model.WaitingGrantQuery, ids [][]byte) (err error) {
 	found := false
 	if mayRevokeOthers(in) {
-		found, err = r.isAwaited(ctx, model.WaitingGrantQuery{IDs: grantIDs(a), UnidentifiedOf: a.Integration, OnlyIdentifiable: true})
+		found, err = r.isAwaited(ctx, waiting)
 	}
 	if !found && err == nil {
-		found, err = r.hasHolder(ctx, model.GrantQuery{}, r.cfg.Accounts.UnidentifiedGrants(in)...)
+		found, err = r.hasHolder(ctx, model.GrantQuery{}, ids...)
 	}
 	if found {
 		return errUnidentified

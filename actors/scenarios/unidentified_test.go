@@ -68,27 +68,30 @@ func TestARevocationWaitsUntilPeopleAreIdentified(t *testing.T) {
 		restarts, lasts  bool
 		want             string
 	}{
-		"the staying account":        {staying: down, person: "ada", want: spared},
-		"the leaving account":        {leaving: down, person: "ada", want: spared},
-		"both":                       {leaving: down, staying: down, person: "ada", want: spared},
-		"both, of different people":  {leaving: down, staying: down, person: "bob", want: delayed},
-		"neither":                    {person: "bob", want: atOnce},
-		"an import":                  {staying: down, person: "ada", imported: true, want: spared},
-		"an import without userinfo": {person: "bob", imported: true, lacksUserinfo: true, want: atOnce},
-		"an unconfirmed link":        {staying: down, person: "bob", unconfirmed: true, want: delayed},
-		"it refuses that link":       {staying: refused, person: "bob", unconfirmed: true, want: atOnce},
-		"in a cluster":               {staying: down, person: "ada", clustered: true, want: spared},
-		"a restart":                  {staying: down, person: "ada", restarts: true, want: spared},
-		"a restart with both":        {leaving: down, staying: down, person: "ada", restarts: true, want: spared},
-		"another integration":        {staying: down, person: "ada", client: "client", want: spared},
-		"another client":             {staying: down, person: "bob", client: "other", want: atOnce},
-		"the provider refuses":       {leaving: refused, staying: refused, person: "bob", want: atOnce},
-		"it refuses the staying one": {staying: refused, person: "bob", want: atOnce},
-		"the staying one for ever":   {staying: down, person: "bob", lasts: true, want: delayed},
-		"the leaving one for ever":   {leaving: down, person: "bob", lasts: true, want: delayed},
-		"the caller insists":         {leaving: down, staying: down, person: "ada", request: "/v1/accounts/acme/crm?revoke=always", want: atOnce},
-		"a deleted tenant":           {leaving: down, staying: down, person: "ada", request: "/v1/tenants/acme", want: spared},
-		"a deleted tenant's own":     {leaving: down, staying: down, person: "bob", request: "/v1/tenants/acme", want: delayed},
+		"the staying account":         {staying: down, person: "ada", want: spared},
+		"the leaving account":         {leaving: down, person: "ada", want: spared},
+		"both":                        {leaving: down, staying: down, person: "ada", want: spared},
+		"both, of different people":   {leaving: down, staying: down, person: "bob", want: delayed},
+		"neither":                     {person: "bob", want: atOnce},
+		"an import":                   {staying: down, person: "ada", imported: true, want: spared},
+		"an import without userinfo":  {person: "bob", imported: true, lacksUserinfo: true, want: atOnce},
+		"an unconfirmed link":         {staying: down, person: "bob", unconfirmed: true, want: delayed},
+		"it refuses that link":        {staying: refused, person: "bob", unconfirmed: true, want: atOnce},
+		"nobody stays":                {leaving: down, want: atOnce},
+		"only another client's stays": {leaving: down, person: "ada", client: "other", want: atOnce},
+		"only a link stays":           {leaving: down, person: "bob", unconfirmed: true, want: delayed},
+		"in a cluster":                {staying: down, person: "ada", clustered: true, want: spared},
+		"a restart":                   {staying: down, person: "ada", restarts: true, want: spared},
+		"a restart with both":         {leaving: down, staying: down, person: "ada", restarts: true, want: spared},
+		"another integration":         {staying: down, person: "ada", client: "client", want: spared},
+		"another client":              {staying: down, person: "bob", client: "other", want: atOnce},
+		"the provider refuses":        {leaving: refused, staying: refused, person: "bob", want: atOnce},
+		"it refuses the staying one":  {staying: refused, person: "bob", want: atOnce},
+		"the staying one for ever":    {staying: down, person: "bob", lasts: true, want: delayed},
+		"the leaving one for ever":    {leaving: down, person: "bob", lasts: true, want: delayed},
+		"the caller insists":          {leaving: down, staying: down, person: "ada", request: "/v1/accounts/acme/crm?revoke=always", want: atOnce},
+		"a deleted tenant":            {leaving: down, staying: down, person: "ada", request: "/v1/tenants/acme", want: spared},
+		"a deleted tenant's own":      {leaving: down, staying: down, person: "bob", request: "/v1/tenants/acme", want: delayed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -131,6 +134,7 @@ func TestARevocationWaitsUntilPeopleAreIdentified(t *testing.T) {
 				d.statuses.Store("globex", c.staying)
 				consent("ada", "acme", "first")
 				switch {
+				case c.person == "":
 				case c.imported:
 					grant := model.OAuthGrant{AccessToken: model.NewSecret(c.person + ".globex")}
 					spec := directorySpec("client")

@@ -216,6 +216,8 @@ const Expired time.Duration = -1
 // WaitingGrantQuery asks whether a link or an unclaimed install holds one of some grants.
 type WaitingGrantQuery struct {
 	IDs [][]byte
+	// AllOf is an integration whose grants all count.
+	AllOf string
 	// UnidentifiedOf is an integration whose grants count too if their person is not known.
 	UnidentifiedOf string
 	// OnlyIdentifiable leaves out those of them whose person is not going to be known soon.

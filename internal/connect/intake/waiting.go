@@ -56,9 +56,12 @@ func (s *Service) IsAwaited(q model.WaitingGrantQuery) (bool, error) {
 		texts = append(texts, base64.StdEncoding.AppendEncode(nil, id))
 	}
 	mayMatch := func(record []byte) bool {
-		return q.UnidentifiedOf != "" || slices.ContainsFunc(texts, func(text []byte) bool { return bytes.Contains(record, text) })
+		return q.AllOf != "" || q.UnidentifiedOf != "" || slices.ContainsFunc(texts, func(text []byte) bool { return bytes.Contains(record, text) })
 	}
 	return s.anyWaiting(mayMatch, func(w *Waiting) bool {
+		if w.Integration == q.AllOf {
+			return true
+		}
 		if len(w.GrantID) == 0 {
 			return w.Integration == q.UnidentifiedOf && (w.IsIdentifiable || !q.OnlyIdentifiable)
 		}
