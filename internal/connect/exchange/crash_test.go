@@ -71,6 +71,8 @@ func TestAGrantReachesTheNextLeader(t *testing.T) {
 		r.cluster.Heal(former, "")
 		r.cluster.Heal("", former)
 		r.wantResult(<-answer, model.ExchangeCreated)
+		r.cluster.Balance() // The meta group may not have recovered from the partition yet.
+		r.cluster.AwaitMetaLeader()
 		r.wantResult(r.send(r.pageLoad("acme")), model.ExchangeUnchanged)
 		r.wantExchanges(1)
 		r.wantNewestTokens("acme")
