@@ -54,7 +54,7 @@ func (s *System) disconnect(ctx context.Context, ref model.Ref, revoke model.Rev
 // disconnect gives its event a reason, unless the application itself has asked for the disconnect.
 func (a *account) disconnect(revoke model.Revoke, reason string) error {
 	if !revoke.KeepsSharedGrant() {
-		if err := a.shard.revoker.ResumeAccount(a.sys.commitContext(), a.ref, revoke); err != nil {
+		if err := a.shard.revoker.Force(a.sys.commitContext(), a.ref, revoke); err != nil {
 			return err
 		}
 	}

@@ -25,7 +25,7 @@ func (r *Revoker) integration(id string) *integration.Integration {
 // providers have one grant for a person and a client. Revoking it would invalidate what the person
 // has authorised since, or for another account.
 func (r *Revoker) decide(ctx context.Context, v model.Revocation) (result, error) {
-	res := result{revocation: v, what: model.WhatRevoked}
+	res := result{revocation: v, decidedAs: v.Account.Revoke, what: model.WhatRevoked}
 	if err := r.cfg.Accounts.EnsureOwned(ctx); err != nil { // The account may be back, and only another node know it.
 		return res, err
 	}

@@ -54,7 +54,7 @@ func deferred(v model.Revocation, now time.Time) model.Revocation {
 
 // ResumeGrant makes the shard's deferred revocations of a grant due, because its last account has left.
 func (r *Revoker) ResumeGrant(ctx context.Context, id []byte) error {
-	all, err := r.late.find(r.cfg.Store, string(id))
+	all, err := r.index.find(r.cfg.Store, string(id))
 	all = slices.DeleteFunc(all, r.waitsForOwnAccount)
 	err = errors.Join(err, r.resume(ctx, all, model.RevokeResumed))
 	for _, v := range all {
@@ -75,14 +75,6 @@ func (r *Revoker) waitsForOwnAccount(v model.Revocation) bool {
 	}
 	rec, _, err := r.cfg.Store.Load(v.Account.Ref)
 	return !errors.Is(err, model.ErrNotFound) && (err != nil || rec.State != model.StateDisconnected)
-}
-
-// ResumeAccount makes the deferred revocations of an account due. how says whether they still spare others. Its
-// replaced grants are left to [Revoker.ResumeReplaced].
-func (r *Revoker) ResumeAccount(ctx context.Context, ref model.Ref, how model.Revoke) error {
-	all, err := r.late.find(r.cfg.Store, ref.String())
-	all = slices.DeleteFunc(all, func(v model.Revocation) bool { return v.Account.Replaced })
-	return errors.Join(err, r.resume(ctx, all, how))
 }
 
 func (r *Revoker) resume(ctx context.Context, all []model.Revocation, how model.Revoke) (err error) {
@@ -155,7 +147,7 @@ func (r *Revoker) keepWaiting(ctx context.Context, v model.Revocation) (done boo
 	}
 	if !held && err == nil && r.hasPassed(v.Since.Add(deferredGrace), now) {
 		r.cfg.Logger.Warn("a revocation that waited for other accounts was given up; the tokens may live on at the provider", "account", v.Account.Ref.String())
-		res := result{revocation: v, revealsOthers: true}
+		res := result{revocation: v, decidedAs: v.Account.Revoke, revealsOthers: true}
 		res.skip(model.ReasonDeferred, "no active account holds the grant, and the last one did not revoke it; this account's tokens may live on at the provider")
 		return r.storeResult(ctx, res)
 	}
@@ -173,7 +165,7 @@ func (r *Revoker) keepWaiting(ctx context.Context, v model.Revocation) (done boo
 // DropDeferred destroys the tokens of an account's deferred revocations, which its history shows as skipped. It
 // does nothing if another late revocation is pending. Only the account's actor may call it.
 func (r *Revoker) DropDeferred(ctx context.Context, ref model.Ref) (pending bool, err error) {
-	own, err := r.late.find(r.cfg.Store, ref.String())
+	own, err := r.index.find(r.cfg.Store, ref.String())
 	pending = slices.ContainsFunc(own, func(v model.Revocation) bool { return v.Account.Revoke != model.RevokeDeferred })
 	if err != nil || pending || len(own) == 0 {
 		return pending, err
@@ -181,6 +173,6 @@ func (r *Revoker) DropDeferred(ctx context.Context, ref model.Ref) (pending bool
 	if err := r.destroy(ctx, ref, own...); err != nil {
 		return false, err
 	}
-	r.late.remove(own...)
+	r.index.remove(own...)
 	return false, nil
 }

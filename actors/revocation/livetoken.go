@@ -147,16 +147,17 @@ func (r *Revoker) renewed(a model.Account, in *integration.Integration, g *model
 	return a, err
 }
 
-// storeTries bounds the writes of new tokens.
+// storeTries bounds the writes of a revocation that others change too.
 const storeTries = 3
 
 // storeNewTokens is replace for new tokens, which only this process has. The revocation may have been sealed
-// anew meanwhile. If the tokens cannot be stored, they are used all the same.
+// anew or forced meanwhile. If the tokens cannot be stored, they are used all the same.
 func (r *Revoker) storeNewTokens(old, next model.Revocation) model.Revocation {
 	var err error
 	for range storeTries {
 		v, failed := r.cfg.Store.Revocation(old.Due())
 		if failed == nil {
+			next.Account.Revoke = v.Account.Revoke
 			v, failed = r.replace(r.process, v, next)
 		}
 		if failed == nil {

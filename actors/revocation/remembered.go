@@ -123,7 +123,7 @@ func (r *Revoker) storeReplaced(ctx context.Context, res result) error {
 		err = r.destroy(ctx, v.Account.Ref, v)
 	}
 	if err == nil && !res.deferred {
-		r.late.remove(v)
+		r.index.remove(v)
 	}
 	return err
 }
@@ -142,7 +142,7 @@ func (res *result) writeReplacedLine(d *protocol.Draft) {
 // noteRevoking records whether a late revocation of the draft's account is under way after the draft. Deletions and
 // mass revocations wait for those, so that their counts are final.
 func (r *Revoker) noteRevoking(d *protocol.Draft) {
-	own, err := r.late.find(r.cfg.Store, d.Rec.Ref.String())
+	own, err := r.index.find(r.cfg.Store, d.Rec.Ref.String())
 	if err != nil {
 		return
 	}

@@ -138,7 +138,7 @@ func (r *Revoker) keep(d *protocol.Draft, grant model.Account, mayBeEarly bool) 
 
 // replacedOf returns the stored revocations of an account's replaced grants.
 func (r *Revoker) replacedOf(ref model.Ref) ([]model.Revocation, error) {
-	own, err := r.late.find(r.cfg.Store, ref.String())
+	own, err := r.index.find(r.cfg.Store, ref.String())
 	return slices.DeleteFunc(own, func(v model.Revocation) bool { return !v.Account.Replaced }), err
 }
 

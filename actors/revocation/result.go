@@ -3,6 +3,7 @@ package revocation
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 
 	"github.com/grantd/grantd/actors/protocol"
 	"github.com/grantd/grantd/internal/model"
@@ -11,6 +12,7 @@ import (
 // result says what became of a grant that had to be revoked.
 type result struct {
 	revocation    model.Revocation
+	decidedAs     model.Revoke // what the revocation asked for when the try began
 	what          model.What
 	code, detail  string
 	revealsOthers bool               // it depends on who else holds the grant
@@ -82,6 +84,9 @@ func (r *Revoker) storeResult(ctx context.Context, res result) (done bool) {
 	default:
 		err = r.storeInHistory(within, res)
 	}
+	if errors.Is(err, errForced) {
+		return false
+	}
 	return err == nil || r.backOffAfterStoreError(ctx, res.revocation, err)
 }
 
@@ -94,17 +99,25 @@ func (r *Revoker) storeInHistory(ctx context.Context, res result) error {
 		res.code = model.ReasonDeferred
 		res.revealsOthers = true // That there is a second line reveals the other account.
 	}
+	var isOverruled atomic.Bool
 	err := r.cfg.Accounts.Update(ctx, v.Account.Ref, func(d *protocol.Draft) {
+		if r.isOverruled(&res) {
+			isOverruled.Store(true)
+			return
+		}
 		res.write(d)
 		if isLate(&v) {
 			r.noteRevoking(d)
 		}
 	})
+	if isOverruled.Load() {
+		return errForced
+	}
 	if errors.Is(err, model.ErrNotFound) { // The account was removed just when its revocation was resumed.
 		err = r.destroy(ctx, v.Account.Ref, v)
 	}
 	if err == nil && !res.deferred {
-		r.late.remove(v)
+		r.index.remove(v)
 	}
 	return err
 }

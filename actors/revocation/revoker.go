@@ -33,7 +33,7 @@ const (
 type Revoker struct {
 	cfg       Config
 	scheduler *schedule.Scheduler
-	late      lateIndex
+	index     index
 
 	process context.Context    // ends when the node stops
 	run     context.Context    // ends with Close
@@ -155,7 +155,10 @@ func (r *Revoker) scheduleRetry(ctx context.Context, v model.Revocation, least t
 	}
 	ctx, cancel := context.WithTimeout(ctx, r.cfg.Policy.CommitTimeout)
 	defer cancel()
-	if err := r.cfg.Store.RescheduleRevocation(ctx, v, next); err != nil && !errors.Is(err, model.ErrConflict) {
+	switch err := r.cfg.Store.RescheduleRevocation(ctx, v, next); {
+	case errors.Is(err, model.ErrConflict): // It was forced or sealed anew, and begins again.
+		return false
+	case err != nil:
 		return r.backOffAfterStoreError(ctx, v, err)
 	}
 	r.rescheduled(next)

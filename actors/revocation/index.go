@@ -14,12 +14,14 @@ func isLate(v *model.Revocation) bool {
 	return v.Account.Replaced || r == model.RevokeDeferred || r == model.RevokeResumed || r == model.RevokeMoved
 }
 
-// lateIndex finds the late revocations of a shard by a grant's id or an account's name. The store orders them by
-// time. An outdated entry makes the index read the store anew.
-type lateIndex struct {
+// index finds the late revocations of a shard by a grant's id or an account's name, and the forcible ones by
+// [forcibleKey]. The store orders them by time. An outdated entry makes the index read the store anew.
+type index struct {
 	mu      sync.Mutex
-	entries map[string]map[string]model.Due // by key and the revocation's id; nil: the store has to be read
+	entries map[string]map[string]*model.Due // by key and the revocation's id; nil: the store has to be read
 }
+
+func forcibleKey(ref model.Ref) string { return "forcible " + ref.String() }
 
 func lateKeys(v *model.Revocation) []string {
 	keys := []string{v.Account.Ref.String()}
@@ -30,22 +32,22 @@ func lateKeys(v *model.Revocation) []string {
 }
 
 // ResetIndex must be called before this node leads the shard again, because other leaders have changed the store.
-func (r *Revoker) ResetIndex() { r.late.reset() }
+func (r *Revoker) ResetIndex() { r.index.reset() }
 
 // Index follows a write that may have stored or rescheduled revocations, even if it has failed.
 func (r *Revoker) Index(written ...model.Revocation) {
 	if len(written) > 0 { // Most writes have none, and take no lock.
-		r.late.put(written)
+		r.index.put(written)
 	}
 }
 
-func (x *lateIndex) reset() {
+func (x *index) reset() {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.entries = nil
 }
 
-func (x *lateIndex) put(written []model.Revocation) {
+func (x *index) put(written []model.Revocation) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if x.entries != nil {
@@ -53,26 +55,30 @@ func (x *lateIndex) put(written []model.Revocation) {
 	}
 }
 
-func (x *lateIndex) putLocked(all []model.Revocation) {
+func (x *index) putLocked(all []model.Revocation) {
 	for _, v := range all {
-		if !isLate(&v) {
-			continue
+		var keys []string
+		if isLate(&v) {
+			keys = lateKeys(&v)
 		}
-		for _, key := range lateKeys(&v) {
+		if isForcible(&v) {
+			keys = append(keys, forcibleKey(v.Account.Ref))
+		}
+		for _, key := range keys {
 			if x.entries[key] == nil {
-				x.entries[key] = make(map[string]model.Due)
+				x.entries[key] = make(map[string]*model.Due)
 			}
-			x.entries[key][v.ID] = v.Due()
+			x.entries[key][v.ID] = new(v.Due())
 		}
 	}
 }
 
 // remove forgets revocations that have left the store.
-func (x *lateIndex) remove(done ...model.Revocation) {
+func (x *index) remove(done ...model.Revocation) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for _, v := range done {
-		for _, key := range lateKeys(&v) {
+		for _, key := range append(lateKeys(&v), forcibleKey(v.Account.Ref)) {
 			delete(x.entries[key], v.ID)
 			if len(x.entries[key]) == 0 {
 				delete(x.entries, key)
@@ -81,8 +87,8 @@ func (x *lateIndex) remove(done ...model.Revocation) {
 	}
 }
 
-// find returns the late revocations of a key.
-func (x *lateIndex) find(store Store, key string) (found []model.Revocation, err error) {
+// find returns the revocations of a key.
+func (x *index) find(store Store, key string) (found []model.Revocation, err error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if x.entries != nil {
@@ -94,7 +100,7 @@ func (x *lateIndex) find(store Store, key string) (found []model.Revocation, err
 	if err != nil {
 		return nil, err
 	}
-	x.entries = make(map[string]map[string]model.Due)
+	x.entries = make(map[string]map[string]*model.Due)
 	found = nil
 	x.putLocked(all)
 	for _, v := range all {
@@ -105,9 +111,9 @@ func (x *lateIndex) find(store Store, key string) (found []model.Revocation, err
 	return found, nil
 }
 
-func (x *lateIndex) read(store Store, key string) (found []model.Revocation, err error) {
+func (x *index) read(store Store, key string) (found []model.Revocation, err error) {
 	for _, due := range x.entries[key] {
-		v, err := store.Revocation(due)
+		v, err := store.Revocation(*due)
 		if err != nil {
 			return nil, err
 		}
