@@ -104,8 +104,10 @@ servers:
 	@$(GO) -C tests/support/servers/go list -export ./localkms ./locals3 >/dev/null
 
 .PHONY: sim
-sim: ## simulate crashes at every write to the disk, and SEEDS random lives, from FIRST on, of a node, of clusters and of their copies
+sim: ## simulate crashes at every write to the disk, and SEEDS random lives, from FIRST on, of a node, of clusters, of their copies and of customers
 	SIM_ALL=1 GRANTS=5000 SEEDS=$(SEEDS) FIRST=$(FIRST) $(GO) test -timeout 24h ./tests/sim
+	$(GO) test -count 1 -timeout 24h -run TestEveryWayInWithMoreSeeds ./tests/behaviour -first $(FIRST) -seeds $$((10 * $(SEEDS)))
+	$(GO) test -count 1 -timeout 24h -run TestEveryWayInWithMoreSeeds ./tests/behaviour -first $(FIRST) -seeds $$((10 * $(SEEDS))) -nodes 3
 
 .PHONY: chaos
 chaos: ## as root: break a cluster of real processes in every way, RUNS times; FAULT=killed
@@ -146,12 +148,10 @@ soak-kubernetes: ## as root: follow the manual's page on Kubernetes
 	KUBERNETES_LONG=1 $(GO) test -v -count 1 -timeout 1h ./tests/kubernetes
 
 soak-packages: ## run the random tests beside the code with many seeds
-	$(GO) test -count 1 -timeout 2h -run TestTablesOfFrameworks ./internal/moving/accountfile -tables.seeds 500
-	$(GO) test -count 1 -timeout 2h -run TestDamageAnywhere ./storage -damage.places 100 -damage.seed $(FIRST)
+	$(GO) test -count 1 -timeout 2h -run TestTablesOfFrameworks ./internal/moving/accountfile -tables.seeds $$((5 * $(SEEDS)))
+	$(GO) test -count 1 -timeout 2h -run TestDamageAnywhere ./storage -damage.places $(SEEDS) -damage.seed $(FIRST)
 	$(GO) test -count 1 -run TestCrashInAnyStepOfAReplacement ./cluster/consensus -replacement.seed $(FIRST)
 	$(GO) test -count 1 -timeout 2h -run TestWhatWasEndedStaysEnded ./internal/registry/scenarios -ending.seeds $(SEEDS)
-	$(GO) test -count 1 -timeout 2h -run TestEveryWayInWithMoreSeeds ./tests/behaviour -first $(FIRST) -seeds 1000
-	$(GO) test -count 1 -timeout 2h -run TestEveryWayInWithMoreSeeds ./tests/behaviour -first $(FIRST) -seeds 1000 -nodes 3
 	$(GO) test -count 1 -run TestEntriesReadForEachAccount ./actors/schedule -backlog.entries 1000000
 	$(GO) test -count 1 -timeout 2h -run TestNoGrantIsLostWhileAccountsChangeSides ./internal/cli -sides.seeds $(SEEDS)
 
