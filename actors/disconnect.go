@@ -53,11 +53,6 @@ func (s *System) disconnect(ctx context.Context, ref model.Ref, revoke model.Rev
 
 // disconnect gives its event a reason, unless the application itself has asked for the disconnect.
 func (a *account) disconnect(revoke model.Revoke, reason string) error {
-	if !revoke.KeepsSharedGrant() {
-		if err := a.shard.revoker.Force(a.sys.commitContext(), a.ref, revoke); err != nil {
-			return err
-		}
-	}
 	if a.rec.State != model.StateDisconnected {
 		d := a.draft()
 		d.Disconnect(revoke, reason)
@@ -66,6 +61,11 @@ func (a *account) disconnect(revoke model.Revoke, reason string) error {
 			return err
 		}
 		if err := a.commit(d); err != nil {
+			return err
+		}
+	}
+	if !revoke.KeepsSharedGrant() { // Before the commit, a try would spare the account itself.
+		if err := a.shard.revoker.Force(a.sys.commitContext(), a.ref, revoke); err != nil {
 			return err
 		}
 	}

@@ -58,6 +58,7 @@ func (r *Revoker) decide(ctx context.Context, v model.Revocation) (result, error
 		return res, nil
 	case !discarded && r.mayRevokeNewGrant(&rec, &v, in):
 		res.skip(model.ReasonReauthorised, "the account was authorised again, and may have the same grant")
+		res.deferred = r.defersForOwnAccount(&v, &rec, in)
 		return res, nil
 	}
 	if v.Account.Revoke.KeepsSharedGrant() {
@@ -120,7 +121,7 @@ func (r *Revoker) mayRevokeNewGrant(now *model.Account, v *model.Revocation, fro
 	case now.State != model.StateActive || v.Account.Revoke == model.RevokeLeaked:
 		return false
 	case !isLate(v):
-		return mayShareGrant(now, &v.Account)
+		return mayShareGrant(now, &v.Account) && !hasOtherPerson(now, &v.Account)
 	}
 	to := r.integration(now.Integration)
 	family := revocationrules.Of(&from.Entry).RevokedClients(from.ClientID)
@@ -128,6 +129,18 @@ func (r *Revoker) mayRevokeNewGrant(now *model.Account, v *model.Revocation, fro
 	counted := mayRevokeOthers(from) && slices.ContainsFunc(grantIDs(&v.Account), now.HoldsGrant)
 	otherPerson := now.Integration == v.Account.Integration && len(now.Grant.ID) > 0 && !now.HoldsGrant(v.Account.Grant.ID)
 	return related && !counted && !otherPerson
+}
+
+// hasOtherPerson reports whether an account is known to have another person's grant now. Different ids of the grants
+// are not enough, because they may come from different sources (I9).
+func hasOtherPerson(now, before *model.Account) bool {
+	areComparable := now.Integration == before.Integration && len(now.Grant.ID) > 0 && len(before.Grant.ID) > 0
+	if !areComparable || slices.ContainsFunc(grantIDs(before), now.HoldsGrant) {
+		return false
+	}
+	earlier := before.Grant.Identity.PersonOf(before.Imports.Hash)
+	same, by := earlier.Compare(now.Grant.Identity.PersonOf(now.Imports.Hash).IDs)
+	return !same && by != 0 && !by.MayVary()
 }
 
 // mayShareGrant reports whether the credentials that an account got after a disconnect can be of the

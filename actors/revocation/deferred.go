@@ -37,6 +37,15 @@ func (r *Revoker) defers(a *model.Account, in *integration.Integration) bool {
 	return mayRevokeOthers(in) && !lastRevokesAll && r.canKeep(a)
 }
 
+// defersForOwnAccount is like defers for a revocation that is skipped because its account is connected again.
+func (r *Revoker) defersForOwnAccount(v *model.Revocation, now *model.Account, in *integration.Integration) bool {
+	a := &v.Account
+	if isLate(v) || !slices.ContainsFunc(grantIDs(a), now.HoldsGrant) { // Nothing would resume it.
+		return false
+	}
+	return r.defers(a, in) || revocationrules.Of(&in.Entry).RevokesSingleTokens() && r.canKeep(a)
+}
+
 // canKeep reports whether the tokens of a skipped revocation can stay in the store. A node of version 1.0.0 would keep
 // them when their tenant is deleted.
 func (r *Revoker) canKeep(a *model.Account) bool {

@@ -22,7 +22,7 @@ import (
 // together. Its codes and tokens have the form PERSON.TENANT.
 type directory struct {
 	statuses sync.Map // of failing userinfo requests, by tenant
-	revoked  sync.Map // by person
+	revoked  sync.Map // by person and by token
 }
 
 func (d *directory) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -33,6 +33,7 @@ func (d *directory) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case "/revoke":
 		person, _, _ := strings.Cut(r.FormValue("token"), ".")
 		d.revoked.Store(person, true)
+		d.revoked.Store(r.FormValue("token"), true)
 	case "/userinfo":
 		person, tenant, _ := strings.Cut(strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer "), ".")
 		if status, _ := d.statuses.Load(tenant); status != nil && status != 0 {
@@ -181,5 +182,48 @@ func TestARevocationWaitsUntilPeopleAreIdentified(t *testing.T) {
 				}
 			})
 		})
+	}
+}
+
+// Ada's revocation waits for another account's person, and her account is connected again meanwhile.
+func TestAReconnectDoesNotLoseAWaitingRevocation(t *testing.T) {
+	t.Parallel()
+	for _, person := range []string{"ada", "eve"} {
+		for _, how := range []model.Revoke{model.RevokeAuto, model.RevokeAlways, model.RevokeLeaked} {
+			t.Run(person+"/"+string(how), func(t *testing.T) {
+				t.Parallel()
+				synctest.Test(t, func(t *testing.T) {
+					d := &directory{}
+					r := nodetest.Start(t, nodetest.Options{Alone: true, Shards: 2, Providers: nodetest.Serve(d)})
+					r.Integrate("crm", directorySpec("client"))
+					consent := func(tenant, token string) {
+						link := wire.NewLink{Tenant: tenant, Account: "crm", Integration: "crm", AllowOtherIdentity: true}
+						r.Invite(link).Answer("code", token).Want("n1", connect.OutcomeDone)
+					}
+					disconnect := func(how model.Revoke) {
+						_, err := r.Core("n1").Accounts().Disconnect(t.Context(), model.Ref{Tenant: "acme", ID: "crm"}, how)
+						r.Must(err)
+						time.Sleep(10 * time.Second)
+					}
+					d.statuses.Store("globex", http.StatusServiceUnavailable)
+					consent("acme", "ada.acme")
+					consent("globex", "bob.globex")
+					disconnect(model.RevokeAuto)
+					consent("acme", person+".again")
+					d.statuses.Clear()
+					time.Sleep(15 * time.Minute)
+					if _, isRevoked := d.revoked.Load(person); isRevoked {
+						t.Fatal("the new grant is revoked")
+					}
+					if _, isRevoked := d.revoked.Load("ada"); !isRevoked && person != "ada" {
+						t.Error("the earlier person's grant is not revoked")
+					}
+					disconnect(how)
+					if _, isRevoked := d.revoked.Load("ada.acme"); !isRevoked {
+						t.Error("the earlier token has outlived the account")
+					}
+				})
+			})
+		}
 	}
 }
