@@ -127,6 +127,7 @@ func TestARefusedRetryEndsTheAdviceAtOneOfThreeNodes(t *testing.T) {
 		_, err = r.api.Token(t.Context(), other.Name(), 0)
 		r.Must(err)
 		time.Sleep(3 * time.Second)
+		synctest.Wait() // A probe that is under way would take the place of the operator's retry.
 		for _, name := range r.accounts {
 			if a, err := r.api.Retry(t.Context(), name); err != nil || a.Incident != incident.ID {
 				t.Errorf("%s: the incident is %q before the retry: %v", name, a.Incident, err)
