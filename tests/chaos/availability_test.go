@@ -92,6 +92,9 @@ func watchSickness(t *testing.T, s sickness) string {
 	c := newCluster(t, process.Seed(t, envSeed), false)
 	victim := c.nodes[len(c.nodes)-1]
 	t.Cleanup(func() { _ = errors.Join(victim.untell(), victim.Kill()) })
+	if s.cause == wire.UnfitProviders { // The connection of a refresh during a slow set-up would hide the fault.
+		c.provider.noKeepAlive.Store(victim.addr, true)
+	}
 	callers := newFrontCallers(t, c)
 
 	struck := make(chan error, 1)

@@ -55,8 +55,11 @@ type provider struct {
 	*strict.Provider
 	net    *network
 	tokens *witness.Tokens
-	url    string
-	ca     string // file with the authority that signed its certificate
+	// noKeepAlive has the addresses of the nodes whose connections end with their first answer.
+	noKeepAlive sync.Map
+
+	url string
+	ca  string // file with the authority that signed its certificate
 
 	mu      sync.Mutex
 	senders map[string][]string // hash of a refresh token -> the nodes that presented it, in order
@@ -74,7 +77,7 @@ func newProvider(t *testing.T, w *network, dir string, seed uint64) *provider {
 	must(t, p.slow(seed))
 	ln, err := net.Listen("tcp", net.JoinHostPort(w.host(), "0"))
 	must(t, err)
-	server := httptest.NewUnstartedServer(p.noted(p.tokens.Watch()))
+	server := httptest.NewUnstartedServer(p.limitKeepAlive(p.noted(p.tokens.Watch())))
 	must(t, server.Listener.Close())
 	server.Listener, server.TLS = ln, &tls.Config{Certificates: []tls.Certificate{p.certify(t, dir)}}
 	server.StartTLS()
@@ -158,4 +161,14 @@ func (p *provider) refreshes() record {
 		r[req.Grant] = append(r[req.Grant], request{req, node})
 	}
 	return r
+}
+
+func (p *provider) limitKeepAlive(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		host, _, _ := net.SplitHostPort(r.RemoteAddr)
+		if _, ok := p.noKeepAlive.Load(host); ok {
+			w.Header().Set("Connection", "close")
+		}
+		next.ServeHTTP(w, r)
+	})
 }
