@@ -11,6 +11,7 @@ const (
 	Release1_1 Level = 7
 	Release1_2 Level = 8
 	Release1_3 Level = 9
+	Release1_4 Level = 10
 )
 
 // Patches is the level whose nodes can apply a log entry that has only the changed fields of a record. It has no
@@ -18,7 +19,7 @@ const (
 const Patches = Release1_0
 
 // Current returns the level of this version.
-func Current() Level { return Release1_3 }
+func Current() Level { return Release1_4 }
 
 // What each level has added, besides the fields of the catalogue that have its release in their tag since.
 //
