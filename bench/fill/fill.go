@@ -32,8 +32,6 @@ const (
 	sealerAccounts = 500_000
 	// entriesAtOnce is how many accounts are stored in one write.
 	entriesAtOnce = 256
-	// guess is the time for an account until one shard has been measured.
-	guess = 50 * time.Microsecond
 	// restPeriod is the mean time between two refreshes of a resting account.
 	restPeriod = 21 * time.Hour
 	// scratchBytes is the size of the tables in memory in which a shard is put together.
@@ -64,8 +62,7 @@ type Config struct {
 }
 
 // Run writes the accounts. Their refreshes are spread evenly over the time between two refreshes of the first
-// account. The end of the writing can only be estimated, so they begin at different times in different
-// shards. Run returns the latest.
+// account. Run returns the time from which they are due.
 func Run(ctx context.Context, c Config) (due time.Time, err error) {
 	f := &filler{Config: c}
 	defer func() {
@@ -84,10 +81,14 @@ func Run(ctx context.Context, c Config) (due time.Time, err error) {
 		if err := f.prepare(ctx, meta); err != nil {
 			return err
 		}
-		due, err = f.fillShards(ctx)
-		return err
+		return f.eachShard(ctx, func(ctx context.Context, shard uint16) error {
+			return f.change(shard, func(g *backup.Offline) error { return f.fillShard(ctx, g) })
+		})
 	})
-	return due, err
+	if err != nil {
+		return due, err
+	}
+	return f.postponeOverdue(ctx)
 }
 
 type filler struct {
@@ -193,40 +194,29 @@ func (f *filler) prepare(ctx context.Context, meta *backup.Offline) error {
 	return nil
 }
 
-// fillShards writes the shards, some at a time.
-func (f *filler) fillShards(ctx context.Context) (latest time.Time, err error) {
-	begin := time.Now()
-	end := begin.Add(time.Duration(f.Accounts) * guess)
-	for done, shards := 0, len(f.numbers); done < shards; {
-		due := end.Add(f.Pause)
-		if due.After(latest) {
-			latest = due
-		}
-		all, ctx := errgroup.WithContext(ctx)
-		for last := min(done+min(runtime.NumCPU(), 4), shards); done < last; done++ {
-			shard := done
-			all.Go(func() error {
-				return f.change(uint16(shard), func(g *backup.Offline) error { return f.fillShard(ctx, g, due) })
-			})
-		}
-		if err := all.Wait(); err != nil {
-			return latest, err
-		}
-		end = begin.Add(time.Since(begin) / time.Duration(done) * time.Duration(shards))
+// eachShard calls fn for all shards, some at a time.
+func (f *filler) eachShard(ctx context.Context, fn func(ctx context.Context, shard uint16) error) error {
+	all, ctx := errgroup.WithContext(ctx)
+	all.SetLimit(min(runtime.NumCPU(), 4))
+	for shard := range f.numbers {
+		all.Go(func() error {
+			if err := ctx.Err(); err != nil {
+				return err
+			}
+			return fn(ctx, uint16(shard))
+		})
 	}
-	return latest, nil
+	return all.Wait()
 }
 
-// fillShard writes the accounts of a shard. Their refreshes are due from a time on.
-func (f *filler) fillShard(ctx context.Context, g *backup.Offline, due time.Time) error {
+// fillShard writes the accounts of a shard.
+func (f *filler) fillShard(ctx context.Context, g *backup.Offline) error {
+	due := time.Now().Add(f.Pause)
 	moments := f.moments(g.ID())
 	for numbers := range slices.Chunk(f.numbers[g.ID()], entriesAtOnce) {
 		entries := make([][]byte, len(numbers))
 		for i, number := range numbers {
-			period := f.period()
-			if f.Rests(number) {
-				period = restPeriod
-			}
+			period := f.periodOf(f.Rests(number))
 			a, err := f.account(ctx, number, moments.Before(due.Add(random.N(period))))
 			if err != nil {
 				return err
@@ -247,6 +237,13 @@ func (f *filler) fillShard(ctx context.Context, g *backup.Offline, due time.Time
 // period returns the time between two refreshes of an account that is in use.
 func (f *filler) period() time.Duration {
 	return f.like.Schedule.NextRefreshAt.Sub(f.like.Credential.LastRefreshAt)
+}
+
+func (f *filler) periodOf(resting bool) time.Duration {
+	if resting {
+		return restPeriod
+	}
+	return f.period()
 }
 
 // moments returns the times that the leader of a shard would have chosen at the rate of its refreshes.
