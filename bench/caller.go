@@ -104,9 +104,18 @@ func (c *httpCaller) connect(deadline time.Time) (err error) {
 }
 
 func (c *httpCaller) once(ctx context.Context, account string, deadline time.Time) (status int, body []byte, err error) {
+	status, err = c.exchange(ctx, account, deadline, func(from io.Reader) (err error) {
+		body, err = io.ReadAll(io.LimitReader(from, maxAnswer))
+		return err
+	})
+	return status, body, err
+}
+
+// exchange sends one request, and gives the body of the answer to read.
+func (c *httpCaller) exchange(ctx context.Context, account string, deadline time.Time, read func(io.Reader) error) (status int, err error) {
 	if c.conn == nil {
 		if err = c.connect(deadline); err != nil {
-			return 0, nil, err
+			return 0, err
 		}
 	}
 	if conn := c.conn; c.unwatch == nil { // not for each request, which would be measured
@@ -116,18 +125,18 @@ func (c *httpCaller) once(ctx context.Context, account string, deadline time.Tim
 		_, err = io.WriteString(c.conn, "GET "+strings.ReplaceAll(c.path, accountMark, account)+" HTTP/1.1\r\nHost: "+c.addrs[0]+"\r\n"+c.header.Reveal()+"\r\n")
 	}
 	if err != nil {
-		return 0, nil, err
+		return 0, err
 	}
 	answer, err := http.ReadResponse(c.from, nil)
 	if err != nil {
-		return 0, nil, err
+		return 0, err
 	}
 	defer func() { _ = answer.Body.Close() }()
-	body, err = io.ReadAll(io.LimitReader(answer.Body, maxAnswer))
+	err = read(answer.Body)
 	if answer.Close {
 		c.close()
 	}
-	return answer.StatusCode, body, err
+	return answer.StatusCode, err
 }
 
 // close hangs up.

@@ -101,8 +101,18 @@ func (m *meter) total() (program.Usage, error) {
 	return sum, nil
 }
 
-// peakMemory samples the memory of all processes once a second until a time, and returns the largest sum in bytes.
-func (m *meter) peakMemory(ctx context.Context, until time.Time) (peak uint64) {
+// memoryPeak is the most resident memory, in bytes, of all programs together and of a single one.
+type memoryPeak struct{ sum, largest uint64 }
+
+// peakMemory returns the most memory that all processes have until a time.
+func (m *meter) peakMemory(ctx context.Context, until time.Time) uint64 {
+	ctx, cancel := context.WithDeadline(ctx, until)
+	defer cancel()
+	return m.watchMemory(ctx).sum
+}
+
+// watchMemory samples the memory once a second, and for the last time when ctx ends.
+func (m *meter) watchMemory(ctx context.Context) (peak memoryPeak) {
 	var trees []program.Tree // found only once, because that reads all of /proc
 	m.mu.Lock()
 	for _, p := range m.processes {
@@ -112,13 +122,15 @@ func (m *meter) peakMemory(ctx context.Context, until time.Time) (peak uint64) {
 	for {
 		var sum uint64
 		for _, tree := range trees {
-			sum += tree.Memory()
+			resident := tree.Memory()
+			sum += resident
+			peak.largest = max(peak.largest, resident)
 		}
-		peak = max(peak, sum)
-		left := time.Until(until)
-		if left <= 0 || !sleepUntil(ctx, time.Now().Add(min(left, time.Second))) {
+		peak.sum = max(peak.sum, sum)
+		if ctx.Err() != nil {
 			return peak
 		}
+		sleepUntil(ctx, time.Now().Add(time.Second))
 	}
 }
 

@@ -18,6 +18,10 @@
 //	overload*.go  the scenario that exceeds the capacity: its run, result, medians and output
 //	expired.go    its accounts, whose tokens stay expired
 //	stream.go     its callers, who ask only once
+//	fleet*.go     the scenario with many accounts and tenants: its phases, stores, callers and output
+//	proxy.go      the same with proxied calls, and the proxies that grantd is compared with
+//	api.go        the API that those calls reach
+//	profiles.go   the nodes' profiles in both
 //	load.go       callers, and the times that they wait
 //	caller.go     one of them
 //	strategy.go   the strategies
@@ -28,6 +32,7 @@
 //	provider.go   the provider
 //	report.go     the results, and their table
 //	runs.go       the median and the range of several runs
+//	phasetable.go the table of a scenario with phases
 //	markdown.go   the tables of the manual
 //	plot.go       the plots, which package chart draws
 //	scale.go      many accounts, which package fill writes

@@ -47,7 +47,7 @@ func (t *trial) addExpired(ctx context.Context, count int) error {
 // take minutes, and the nodes would refresh the imported tokens before anybody asks.
 func (m *nodeManager) addResting(ctx context.Context, grants []worker.Grant) error {
 	template := model.Ref{Tenant: tenant, ID: "template-" + grants[0].Account}
-	if err := m.addTemplate(ctx, template); err != nil {
+	if _, err := m.addTemplate(ctx, template); err != nil {
 		return err
 	}
 	if err := m.end(); err != nil {
@@ -86,15 +86,15 @@ func (m *nodeManager) addResting(ctx context.Context, grants []worker.Grant) err
 	return m.awaitBalance(ctx)
 }
 
-// addTemplate imports and refreshes the account that package fill copies.
-func (m *nodeManager) addTemplate(ctx context.Context, ref model.Ref) error {
-	g, _, err := m.env.provider.grant(ref.ID, time.Now())
+// addTemplate imports and refreshes the account that package fill copies. It returns the id of its grant.
+func (m *nodeManager) addTemplate(ctx context.Context, ref model.Ref) (string, error) {
+	g, id, err := m.env.provider.grant(ref.ID, time.Now())
 	if err != nil {
-		return err
+		return "", err
 	}
 	if err := importAll(ctx, m.api, slices.All([]wire.NewAccount{accountOf(ref.Tenant, g)})); err != nil {
-		return err
+		return "", err
 	}
 	_, err = m.api.Token(ctx, ref.String(), 0)
-	return err
+	return id, err
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // WriteMarkdown writes the main figures as Markdown tables, with a row for each scenario and a column for each
-// strategy. Each bad day and the scenario overload have tables of their own.
+// strategy. Each bad day and each scenario with phases have tables of their own.
 func (r *Report) WriteMarkdown(w io.Writer) error {
 	var b strings.Builder
 	if r.Incomplete {
@@ -50,8 +50,8 @@ func (r *Report) WriteMarkdown(w io.Writer) error {
 		if t.isBadDay() {
 			t.writeMarkdownHarm(&b)
 		}
-		if t.isOverload() {
-			t.writeMarkdownOverload(&b)
+		if t.hasPhases() {
+			t.writeMarkdownPhases(&b)
 		}
 	}
 	for _, t := range r.Tables {
@@ -65,7 +65,7 @@ func (r *Report) WriteMarkdown(w io.Writer) error {
 
 // writeMarkdownTable writes one figure of the scenarios that it applies to, unless there are none.
 func (r *Report) writeMarkdownTable(b *strings.Builder, title string, applies func(Table) bool, cell func(Result) string) {
-	tables := slices.DeleteFunc(slices.Clone(r.Tables), func(t Table) bool { return t.isBadDay() || t.isOverload() || !applies(t) })
+	tables := slices.DeleteFunc(slices.Clone(r.Tables), func(t Table) bool { return t.isBadDay() || t.hasPhases() || !applies(t) })
 	var strategies []string
 	for _, t := range tables {
 		for _, result := range t.Results {

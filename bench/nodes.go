@@ -38,6 +38,8 @@ type nodeManager struct {
 	api   *client.Client
 	// names has TENANT/ID for the accounts whose grants name a tenant.
 	names map[string]string
+	// callerKeys are the API keys of a fleet's callers.
+	callerKeys []wire.Secret
 }
 
 // nodeProcess is a node.
@@ -126,6 +128,9 @@ func (m *nodeManager) configure(ctx context.Context, count int) error {
 		c.Alone = count == 1
 		c.Settings = map[string]any{"log.format": "json", "outgoing.allow": []string{"127.0.0.1/32"}}
 		node := &launch.Node{Name: c.Name, Binary: m.env.program, Env: append(c.Environ(), callTimeoutFor(m.env.importWindow)...)}
+		if m.env.api != nil {
+			node.Env = append(node.Env, m.env.api.trustVariable())
+		}
 		m.nodes = append(m.nodes, &nodeProcess{Node: node, env: m.env, addr: c.Listen})
 	}
 	return nil
@@ -171,6 +176,9 @@ func (m *nodeManager) register(ctx context.Context) (err error) {
 	}
 	p := m.env.provider
 	settings := map[string]any{"token_url": p.url + "/token", "revocation_url": p.url + "/revoke", "token_auth_method": "client_secret_basic", "refresh_rotation": "rotating"}
+	if m.env.api != nil {
+		settings["api_base_url"] = m.env.api.url()
+	}
 	if p.config.grace > 0 {
 		settings["refresh_reuse_grace_seconds"] = int(p.config.grace.Seconds())
 	}
@@ -220,13 +228,17 @@ func importAll(ctx context.Context, api *client.Client, accounts iter.Seq2[int, 
 	return nil
 }
 
-func (m *nodeManager) caller(number int) caller {
+func (m *nodeManager) addrs() []string {
 	addrs := make([]string, len(m.nodes))
 	for i, n := range m.nodes {
 		addrs[i] = n.addr
 	}
+	return addrs
+}
+
+func (m *nodeManager) caller(number int) caller {
 	at := func(name string) caller {
-		return newHTTPCaller(addrs, number, "/v1/accounts/"+name+"/token", "Authorization: Bearer "+m.key+"\r\n", m.env.pause)
+		return newHTTPCaller(m.addrs(), number, "/v1/accounts/"+name+"/token", "Authorization: Bearer "+m.key+"\r\n", m.env.pause)
 	}
 	if len(m.names) == 0 {
 		return at(tenant + "/" + accountMark)

@@ -2,30 +2,14 @@ package bench
 
 import (
 	"fmt"
-	"io"
-	"strings"
 
 	"github.com/grantd/grantd/bench/chart"
 )
 
 func (t Table) isOverload() bool { return len(t.Results) > 0 && t.Results[0].Overload != nil }
 
-// overloadRow is a row of the scenario's table, which has a column for each strategy. A heading has no cell.
-type overloadRow struct {
-	label string
-	cell  func(Result) string
-}
-
-func numberRow(label string, digits int, value func(Result) float64) overloadRow {
-	return overloadRow{label, func(r Result) string { return withRange(r, value, digits) }}
-}
-
-func waitRow(label string, value func(Result) float64) overloadRow {
-	return overloadRow{label + ", ms", func(r Result) string { return millisecondsCell(r, value) }}
-}
-
-func (t Table) overloadRows() []overloadRow {
-	rows := []overloadRow{
+func (t Table) overloadRows() []metricRow {
+	rows := []metricRow{
 		{label: "whole run"},
 		numberRow("capacity, refreshes/s", 0, func(r Result) float64 { return r.Overload.Capacity }),
 		numberRow("grants lost", 0, func(r Result) float64 { return float64(r.GrantsLost) }),
@@ -36,14 +20,14 @@ func (t Table) overloadRows() []overloadRow {
 		{"written/refresh, bytes", writtenCell},
 	}
 	for i, p := range t.Results[0].Overload.Phases {
-		rows = append(rows, overloadRow{label: fmt.Sprintf("%s, %.0f s", p.Name, p.Seconds)})
+		rows = append(rows, metricRow{label: fmt.Sprintf("%s, %.0f s", p.Name, p.Seconds)})
 		rows = append(rows, phaseRows(func(r Result) Phase { return r.Overload.Phases[i] })...)
 	}
 	return rows
 }
 
-func phaseRows(phase func(Result) Phase) []overloadRow {
-	rows := []overloadRow{
+func phaseRows(phase func(Result) Phase) []metricRow {
+	rows := []metricRow{
 		numberRow("offered/s", 0, func(r Result) float64 { return phase(r).Offered }),
 		numberRow("refreshes/s", 0, func(r Result) float64 { return phase(r).Refreshes }),
 		numberRow("delivered/s", 0, func(r Result) float64 { return phase(r).Delivered }),
@@ -52,23 +36,18 @@ func phaseRows(phase func(Result) Phase) []overloadRow {
 	rows = append(rows, waitRow("expired: p50 of failures", func(r Result) float64 { return phase(r).Expired.FailedP50 }))
 	rows = append(rows, callRows("valid", func(r Result) Calls { return phase(r).Valid })...)
 	return append(rows,
-		overloadRow{"leader changes", func(r Result) string {
+		metricRow{"leader changes", func(r Result) string {
 			if phase(r).LeaderChanges == nil {
 				return noFigure
 			}
 			return withRange(r, func(r Result) float64 { return float64(*phase(r).LeaderChanges) }, 0)
 		}},
-		overloadRow{"peak memory, MiB", func(r Result) string {
-			if phase(r).PeakMemoryMiB == 0 {
-				return noFigure
-			}
-			return withRange(r, func(r Result) float64 { return phase(r).PeakMemoryMiB }, 0)
-		}},
+		optionalRow("peak memory, MiB", func(r Result) float64 { return phase(r).PeakMemoryMiB }),
 	)
 }
 
-func callRows(kind string, calls func(Result) Calls) []overloadRow {
-	return []overloadRow{
+func callRows(kind string, calls func(Result) Calls) []metricRow {
+	return []metricRow{
 		{kind + ": failed", func(r Result) string {
 			text := withRange(r, func(r Result) float64 { return float64(calls(r).Failed) }, 0)
 			text += " of " + grouped(float64(calls(r).Requests), 0)
@@ -80,40 +59,6 @@ func callRows(kind string, calls func(Result) Calls) []overloadRow {
 		waitRow(kind+": p50", func(r Result) float64 { return calls(r).P50 }),
 		waitRow(kind+": p99", func(r Result) float64 { return calls(r).P99 }),
 	}
-}
-
-// joinCells returns a cell for each strategy. The cells are empty if cell is nil.
-func (t Table) joinCells(cell func(Result) string, separator string) string {
-	cells := make([]string, len(t.Results))
-	if cell != nil {
-		for i, r := range t.Results {
-			cells[i] = cell(r)
-		}
-	}
-	return strings.Join(cells, separator)
-}
-
-func strategyCell(r Result) string { return r.Strategy }
-
-func (t Table) writeOverload(out io.Writer) {
-	for _, row := range t.overloadRows() {
-		if row.cell == nil {
-			fmt.Fprintf(out, "%s\t%s\n", row.label, t.joinCells(strategyCell, "\t"))
-		} else {
-			fmt.Fprintf(out, "  %s\t%s\n", row.label, t.joinCells(row.cell, "\t"))
-		}
-	}
-}
-
-func (t Table) writeMarkdownOverload(b *strings.Builder) {
-	fmt.Fprintf(b, "With %s:\n\n| | %s |\n|---|%s\n", t.Title, t.joinCells(strategyCell, " | "), strings.Repeat("--:|", len(t.Results)))
-	for _, row := range t.overloadRows() {
-		if row.cell == nil {
-			row.label = "**" + row.label + "**"
-		}
-		fmt.Fprintf(b, "| %s | %s |\n", row.label, t.joinCells(row.cell, " | "))
-	}
-	b.WriteString("\n")
 }
 
 func (t Table) overloadNotes() (notes []string) {

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/grantd/grantd/bench/chart"
 )
@@ -15,18 +16,27 @@ import (
 var colours = []color.RGBA{
 	{0xd5, 0x5e, 0x00, 0xff}, {0xe6, 0x9f, 0x00, 0xff}, {0x99, 0x99, 0x99, 0xff}, {0xcc, 0x79, 0xa7, 0xff},
 	{0x00, 0x72, 0xb2, 0xff}, {0x56, 0xb4, 0xe9, 0xff}, {0x00, 0x9e, 0x73, 0xff}, {0xf0, 0xe4, 0x42, 0xff},
+	{0xe6, 0x9f, 0x00, 0xff}, {0x00, 0x9e, 0x73, 0xff}, // The proxies share no plot with the strategies of these colours.
 	{0x00, 0x00, 0x00, 0xff},
 }
 
+// colourOf gives another build of a strategy a darker shade of the strategy's colour.
 func colourOf(strategy string) color.RGBA {
-	if at := slices.IndexFunc(Strategies(), func(s Strategy) bool { return s.Name == strategy }); at >= 0 {
-		return colours[at]
+	name, _, isOtherBuild := strings.Cut(strategy, "@")
+	at := slices.IndexFunc(Strategies(), func(s Strategy) bool { return s.Name == name })
+	if at < 0 {
+		return colours[len(colours)-1]
 	}
-	return colours[len(colours)-1]
+	c := colours[at]
+	if isOtherBuild {
+		return color.RGBA{c.R, c.G / 2, c.B / 2, c.A}
+	}
+	return c
 }
 
 // WritePlots writes plots into a folder, each as SVG and as PNG: refreshes and grants lost of all scenarios,
-// the waits in each, and the timelines of the scenario overload. It returns the names of the files.
+// the waits in each, the timelines of the scenario overload, and the rates of fleets by their size. It returns
+// the names of the files.
 func (r *Report) WritePlots(dir string) (files []string, err error) {
 	for _, p := range r.plots() {
 		png, err := p.picture.PNG()
@@ -64,11 +74,15 @@ func (r *Report) plots() []plot {
 		{"grants-lost", r.bars(lost+", in percent", func(r Result) int { return 100 * (r.GrantsLost + r.Stuck) })},
 	}
 	for _, t := range r.Tables {
+		if t.isFleet() {
+			continue
+		}
 		plots = append(plots, plot{"waits-" + t.Scenario, t.curves()})
 		if t.isOverload() {
 			plots = append(plots, t.overloadPlots()...)
 		}
 	}
+	plots = slices.Concat(plots, r.fleetPlots(fleet().Name), r.fleetPlots(proxy().Name))
 	return slices.DeleteFunc(plots, func(p plot) bool { return p.picture == nil })
 }
 
@@ -78,7 +92,7 @@ func (r *Report) bars(title string, count func(Result) int) *chart.Picture {
 	c := chart.Chart{Title: title}
 	var scenarios []string
 	for _, t := range r.Tables {
-		if !t.refreshes() {
+		if !t.refreshes() || t.isFleet() {
 			continue
 		}
 		for _, result := range t.Results {

@@ -75,6 +75,8 @@ type Result struct {
 	Harm *Harm `json:"harm,omitempty"`
 	// Overload is set only in the scenario of that name.
 	Overload *Overload `json:"overload,omitempty"`
+	// Fleet is set only in the scenarios fleet and proxy.
+	Fleet *Fleet `json:"fleet,omitempty"`
 	// Cost is nil if it could not be measured. CostNote says why, or which of its figures is missing or inexact.
 	Cost     *Cost  `json:"cost,omitempty"`
 	CostNote string `json:"cost_note,omitempty"`
@@ -127,8 +129,8 @@ func (t Table) Write(w io.Writer) error {
 	switch {
 	case t.isBadDay():
 		t.writeHarm(out)
-	case t.isOverload():
-		t.writeOverload(out)
+	case t.hasPhases():
+		t.writePhases(out)
 	default:
 		t.writeWaits(out)
 	}

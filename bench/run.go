@@ -35,6 +35,7 @@ type Config struct {
 	TokenBytes int
 	// Phase is how long the scenario overload offers each load; 0: [DefaultPhase].
 	Phase time.Duration
+	Fleet FleetConfig
 	// Progress, if set, is called with the progress. Finished, if set, is called with each table when it
 	// is complete. Both are called from the goroutine of [Run].
 	Progress func(Progress)
@@ -70,6 +71,11 @@ func Run(ctx context.Context, c Config) (*Report, error) {
 	if err := CheckPhase(c.Phase); err != nil {
 		return nil, err
 	}
+	c.Fleet = c.Fleet.withDefaults()
+	if err := c.Fleet.check(); err != nil {
+		return nil, err
+	}
+	c.Scenarios = c.Fleet.sized(c.Scenarios)
 	r := &runner{Config: c, report: newReport(c.Strategies)}
 	if c.TokenBytes > strict.AccessTokenLen { // otherwise nothing is padded
 		r.report.TokenBytes = c.TokenBytes
@@ -151,8 +157,8 @@ func (r *runner) runTrial(ctx context.Context, s *Scenario, strategy Strategy, r
 	progress("")
 	for attempt := 1; ; attempt++ {
 		t := &trial{
-			strategy: strategy, scenario: *s, kills: r.Kills, tokenBytes: r.TokenBytes, phase: r.Phase,
-			progress: progress, mayRestart: attempt < importAttempts,
+			strategy: strategy, scenario: *s, kills: r.Kills, tokenBytes: cmp.Or(r.TokenBytes, s.tokenBytes), phase: r.Phase,
+			fleetConfig: r.Fleet, runNumber: run + 1, progress: progress, mayRestart: attempt < importAttempts,
 		}
 		result, err := t.run(ctx, r.Program)
 		slow, missedWindow := errors.AsType[slowImportError](err)

@@ -58,6 +58,7 @@ func combine(runs []Result, statistic func([]float64) float64) Result {
 		},
 	}
 	all.Overload = combineOverloads(runs, statistic)
+	all.Fleet = combineFleets(runs, statistic)
 	all.Cost = combineCosts(runs, statistic)
 	for _, r := range runs {
 		if r.Cost == nil { // Its note says why the cost is missing.

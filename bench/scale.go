@@ -147,7 +147,7 @@ func scaleRef(account int) model.Ref {
 
 // fill imports and refreshes one account, stops the nodes, and writes the other accounts into their stores.
 func (r *ScaleReport) fill(ctx context.Context, c ScaleConfig, m *nodeManager) error {
-	if err := m.addTemplate(ctx, scaleRef(0)); err != nil {
+	if _, err := m.addTemplate(ctx, scaleRef(0)); err != nil {
 		return err
 	}
 	if err := m.end(); err != nil {
@@ -195,10 +195,11 @@ func (u usage) laterThan(bound time.Duration) int {
 	return int(u[late+"_count"] - u[fmt.Sprintf(`%s_bucket{le="%g"}`, late, bound.Seconds())])
 }
 
-// catchUp lets the nodes do the refreshes that became due while the stores were still being filled. Nodes that
-// cannot keep up get as long as they are watched.
+// catchUp lets the nodes do the refreshes that became due while they started. Nodes that cannot keep up get as
+// long as they are watched.
 func (r *ScaleReport) catchUp(ctx context.Context, c ScaleConfig, m *nodeManager) error {
 	c.Progress(Progress{"wait for refreshes", 0, 1})
+	sleepUntil(ctx, time.Now().Add(min(c.Watch, slowStart))) // Until then, no refresh may have begun, late or not.
 	sleepUntil(ctx, r.due)
 	for before, end := 0, time.Now().Add(c.Watch); time.Now().Before(end); {
 		sleepUntil(ctx, time.Now().Add(min(c.Watch, catchUpStep)))

@@ -19,6 +19,12 @@ type Scenario struct {
 	// later.
 	accounts     int
 	left, spread time.Duration
+	// fleetSize is how many accounts the scenario writes into the stores itself.
+	fleetSize int
+	// tokenBytes is the default of [Config.TokenBytes].
+	tokenBytes int
+	// proxied says that callers call the provider's API through the strategy, and ask for no tokens.
+	proxied bool
 	// importWindow is the time for the import, after which left begins to count. It grows if a strategy needs
 	// longer. 0: the callers begin as soon as the import is complete.
 	importWindow time.Duration
@@ -122,6 +128,8 @@ func Scenarios() []Scenario {
 		refreshCost(),
 		readCost(),
 		overload(),
+		fleet(),
+		proxy(),
 	}
 }
 

@@ -25,6 +25,8 @@ type Strategy struct {
 	single bool
 	// rival marks the strategies that can replace grantd. Those without a lock cannot: they lose grants.
 	rival bool
+	// proxies says that it can forward calls to an API, and onlyProxies that it does nothing else.
+	proxies, onlyProxies bool
 	// foreign says that it is not built in, so it may not be set up.
 	foreign bool
 }
@@ -36,12 +38,20 @@ func Strategies() []Strategy {
 		{Name: "oauth2", Title: "golang.org/x/oauth2 in four processes", start: workers(worker.Memory, startFolder)},
 		{Name: "postgres", Title: "four processes, row lock in PostgreSQL", start: workers(worker.Postgres, startPostgres), rival: true},
 		{Name: "redis", Title: "four processes, redsync lock in Redis", start: workers(worker.Redis, startRedis), rival: true},
-		{Name: "grantd", Title: "grantd, one node", start: nodes(1), single: true},
-		{Name: "grantd-3", Title: "grantd, three nodes", start: nodes(3)},
+		{Name: "grantd", Title: "grantd, one node", start: nodes(1), single: true, proxies: true},
+		{Name: "grantd-3", Title: "grantd, three nodes", start: nodes(3), proxies: true},
 		{Name: "grantd-3-killed", Title: "grantd, three nodes, one of which is killed half-way through", start: nodes(3), halfway: true},
 		{
 			Name: "postgres-3", Title: "four processes, row lock in PostgreSQL with two standbys, of which one confirms each commit",
 			OptIn: true, start: workers(worker.Postgres, startReplicatedPostgres), rival: true,
+		},
+		{
+			Name: "go-proxy", Title: "httputil.ReverseProxy with a fixed token, for the scenario proxy",
+			OptIn: true, start: plainProxies((*plainProxy).startGo), proxies: true, onlyProxies: true,
+		},
+		{
+			Name: "nginx", Title: "nginx with a fixed token, for the scenario proxy",
+			OptIn: true, start: plainProxies((*plainProxy).startNginx), proxies: true, onlyProxies: true,
 		},
 	}
 }

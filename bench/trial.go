@@ -19,12 +19,14 @@ var errOmitted = errors.New("the scenario does not apply")
 
 // trial is one strategy in one scenario.
 type trial struct {
-	strategy   Strategy
-	scenario   Scenario
-	kills      int
-	tokenBytes int
-	phase      time.Duration // see [Config]
-	progress   func(detail string)
+	strategy    Strategy
+	scenario    Scenario
+	kills       int
+	tokenBytes  int
+	phase       time.Duration // see [Config]
+	fleetConfig FleetConfig
+	runNumber   int // from 1
+	progress    func(detail string)
 	// mayRestart lets the trial fail with a [slowImportError] instead of beginning late.
 	mayRestart bool
 
@@ -39,6 +41,7 @@ type trial struct {
 	lateStart     time.Duration // see [Result]
 	harm          harmTally
 	overload      *Overload // see [Result]
+	fleet         *Fleet    // see [Result]
 }
 
 // account is an account as the strategy got it.
@@ -54,12 +57,21 @@ func (t *trial) run(ctx context.Context, program string) (result Result, err err
 	if t.strategy.halfway && t.scenario.noHalfway {
 		return result, fmt.Errorf("%w: it has no middle at which to kill", errOmitted)
 	}
+	if err := t.checkProxying(); err != nil {
+		return result, err
+	}
 	config := providerConfig{grace: t.scenario.grace, lifetime: t.scenario.lifetime, tokenBytes: t.tokenBytes}
 	env, err := newEnvironment(cmp.Or(t.strategy.Program, program), config)
 	if err != nil {
 		return result, err
 	}
 	defer func() { err = errors.Join(err, env.end()) }()
+	if t.scenario.proxied {
+		if env.api, err = startAPI(env.provider, env.path("api.pem")); err != nil {
+			return result, err
+		}
+		defer env.api.server.Close()
+	}
 	t.env = env
 	env.importWindow = t.scenario.importWindow
 	t.provider, env.pause = env.provider, cmp.Or(t.scenario.pause, env.pause)
@@ -92,6 +104,9 @@ func (t *trial) run(ctx context.Context, program string) (result Result, err err
 // cost returns the cost of the scenario, which has just ended with so many reads. All refreshes count, because
 // the provider has held them until the measurement began.
 func (t *trial) cost(reads int) (cost *Cost, note string) {
+	if t.fleet != nil { // Each phase has its own.
+		return nil, ""
+	}
 	if onlyReads := t.scenario.left >= accessTTL && t.overload == nil; onlyReads {
 		return t.env.meter.cost(PerRead, reads, t.env.dir)
 	}
@@ -116,7 +131,7 @@ func (t *trial) result(ctx context.Context, w *waits) Result {
 		Strategy: t.strategy.Name, Accounts: len(t.accounts), Requests: int(w.times.TotalCount()) + w.failed, Failed: w.failed,
 		Waits: waitsOf(w.times), ValidP99: waitsOf(w.valid).P99,
 		PerSecond: w.perSecond, LateStart: t.lateStart.Seconds(), rival: t.strategy.rival,
-		ImportPerSecond: t.imports.rate(), ImportWindow: t.scenario.importWindow.Seconds(), Overload: t.overload,
+		ImportPerSecond: t.imports.rate(), ImportWindow: t.scenario.importWindow.Seconds(), Overload: t.overload, Fleet: t.fleet,
 	}
 	result.Cost, result.CostNote = t.cost(result.Requests)
 	t.provider.recover()
@@ -144,6 +159,7 @@ type environment struct {
 	program  string // grantd
 	dir      string // empty, and removed at the end
 	provider *provider
+	api      *providerAPI  // nil unless the scenario proxies calls
 	pause    time.Duration // of a caller whose answer has no token
 	meter    meter         // gets each process that the strategy starts
 	// importWindow is for how long the provider holds requests before the callers begin.

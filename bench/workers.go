@@ -56,19 +56,29 @@ func workers(way worker.Way, startStore storeStarter) func(context.Context, *env
 	}
 }
 
-// start implements process. The process ends when its standard input is closed.
-func (w *workerProcess) start(ctx context.Context) error {
-	config, err := json.Marshal(w.of.config)
+// startWorker starts a process with further environment variables. It ends when its standard input is closed.
+func startWorker(ctx context.Context, grantd string, c worker.Config, env ...string) (*program.Process, error) {
+	config, err := json.Marshal(c)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	cmd := exec.Command(w.of.env.program, "bench", "worker")
+	cmd := exec.Command(grantd, "bench", "worker")
 	cmd.Env = append(os.Environ(), worker.ConfigVariable+"="+string(config))
+	cmd.Env = append(cmd.Env, env...)
 	ctx, cancel := context.WithTimeout(ctx, readyTimeout)
 	defer cancel()
 	p, err := program.Start(ctx, cmd, func(line string) (string, bool) { return strings.CutPrefix(line, worker.Ready) })
 	if err != nil {
-		return fmt.Errorf("bench: a process of %s: %w", w.of.config.Way, err)
+		return nil, fmt.Errorf("bench: a process of %s: %w", c.Way, err)
+	}
+	return p, nil
+}
+
+// start implements process.
+func (w *workerProcess) start(ctx context.Context) error {
+	p, err := startWorker(ctx, w.of.env.program, w.of.config)
+	if err != nil {
+		return err
 	}
 	w.running = p
 	w.of.env.meter.add(p)
@@ -104,13 +114,7 @@ func (m *workerManager) add(ctx context.Context, grants []worker.Grant) error {
 	return all.Wait()
 }
 
-func (m *workerManager) caller(number int) caller {
-	addrs := make([]string, len(m.workers))
-	for i, w := range m.workers {
-		addrs[i] = w.running.Ready
-	}
-	return newHTTPCaller(addrs, number, "/token/"+accountMark, "", m.env.pause)
-}
+func (m *workerManager) caller(number int) caller { return m.fleetCaller(number) }
 
 func (m *workerManager) refresher(_ context.Context, caller int, _ string) (process, error) {
 	return m.workers[caller%len(m.workers)], nil

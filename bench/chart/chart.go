@@ -60,8 +60,18 @@ func (c Chart) Bars(groups []string) *Picture {
 // Curves draws a line for each series. Both axes are logarithmic, so all coordinates must be positive.
 func (c Chart) Curves(xTicks []Tick) *Picture {
 	smallest, largest := c.bounds()
+	return c.overLogAxis(xTicks, logAxis(smallest.Y/2, largest.Y*2, bottom, top)) // wide enough to have a tick
+}
+
+// Scaling is like [Chart.Curves], but Y is linear and begins at zero.
+func (c Chart) Scaling(xTicks []Tick) *Picture {
+	_, largest := c.bounds()
+	return c.overLogAxis(xTicks, linearAxis(largest.Y, bottom, top))
+}
+
+func (c Chart) overLogAxis(xTicks []Tick, y axis) *Picture {
+	smallest, largest := c.bounds()
 	x := logAxis(smallest.X, largest.X*1.1, left, right)
-	y := logAxis(smallest.Y/2, largest.Y*2, bottom, top) // wide enough to have a tick
 	p := c.frame(y)
 	for _, tick := range xTicks {
 		at := x.pixel(tick.Value)

@@ -25,6 +25,8 @@ const (
 	Memory   Way = "memory"
 	Postgres Way = "postgres"
 	Redis    Way = "redis"
+	// Proxy keeps no tokens, and forwards requests to an API.
+	Proxy Way = "proxy"
 )
 
 // Config describes a process.
@@ -38,6 +40,9 @@ type Config struct {
 	TokenURL     string      `json:"token_url"`
 	ClientID     string      `json:"client_id"`
 	ClientSecret wire.Secret `json:"client_secret"`
+	// [Proxy] sends requests to the URL API, with AccessToken.
+	API         string      `json:"api,omitempty"`
+	AccessToken wire.Secret `json:"access_token,omitempty"`
 }
 
 // Grant has the tokens of an account.
@@ -80,20 +85,24 @@ func Run(ctx context.Context, c Config, stdin io.Reader, stdout io.Writer) error
 		_, _ = io.Copy(io.Discard, stdin) // it ends with the benchmark
 		cancel()
 	}()
+	if c.Way == Proxy {
+		proxy, err := c.reverseProxy()
+		if err != nil {
+			return errors.Join(err, ln.Close())
+		}
+		return serve(ctx, proxy, ln, stdout)
+	}
 	k, err := c.open(ctx)
 	if err != nil {
 		return errors.Join(err, ln.Close())
 	}
-	fmt.Fprintln(stdout, Ready+ln.Addr().String())
-	return errors.Join(serve(ctx, k, ln), k.close())
+	return errors.Join(serve(ctx, handler(k), ln, stdout), k.close())
 }
 
-// serve answers on ln until ctx ends:
-//
-//	PUT /grants           adds a list of grants. Processes with a common store need it once
-//	GET /token/{account}  returns an access token
-func serve(ctx context.Context, k keeper, ln net.Listener) (err error) {
-	srv := &http.Server{Handler: httppanics.Watch(handler(k)), ReadHeaderTimeout: refreshTimeout}
+// serve reports that the process is ready, and answers on ln until ctx ends.
+func serve(ctx context.Context, h http.Handler, ln net.Listener, stdout io.Writer) (err error) {
+	fmt.Fprintln(stdout, Ready+ln.Addr().String())
+	srv := &http.Server{Handler: httppanics.Watch(h), ReadHeaderTimeout: refreshTimeout}
 	ended := make(chan error, 1)
 	go func() { ended <- srv.Serve(ln) }()
 	select {
@@ -130,6 +139,10 @@ func (c Config) open(ctx context.Context) (keeper, error) {
 	return nil, fmt.Errorf("worker: unknown way %q", c.Way)
 }
 
+// handler has these routes:
+//
+//	PUT /grants           adds a list of grants. Processes with a common store need it once
+//	GET /token/{account}  returns an access token
 func handler(k keeper) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("PUT /grants", func(w http.ResponseWriter, r *http.Request) {

@@ -11,6 +11,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -28,6 +29,8 @@ type benchFlags struct {
 	kills, runs           int
 	tokenBytes            int
 	phase                 time.Duration
+	accounts, profiles    string
+	duration, warmUp      time.Duration
 	plots, json, markdown string
 	other                 bench.Other
 }
@@ -50,6 +53,10 @@ IMPORTS/S is how many accounts a second the strategy imported.
 The scenario overload has rows for each phase: the expired tokens that callers asked for (offered),
 the refreshes that the provider completed, and the new tokens that callers received (delivered).
 
+The scenarios fleet and proxy have rows for each phase too. Their tokens have 2,000 bytes unless
+you give --token-bytes. Repeated calls choose among the accounts that the first calls and the
+warm-up have reached. Without --strategies, proxy also runs go-proxy and nginx.
+
 The cost is the processor time and the bytes written of all processes of a strategy, for each
 refresh, or for each read if no token expires. The cost of a refresh includes the scenario's
 reads. It is measured on Linux only.
@@ -71,6 +78,10 @@ To measure another token manager too, start it, and give --url or --command. In 
 			fs.IntVar(&o.runs, "runs", 1, "`number` of times that each strategy runs in each scenario")
 			fs.IntVar(&o.tokenBytes, "token-bytes", 0, "pad access tokens and refresh tokens to this `length`")
 			flags.Duration(fs, &o.phase, "phase", bench.DefaultPhase, "`time` for which the scenario overload offers each load")
+			fs.StringVar(&o.accounts, "accounts", strconv.Itoa(bench.DefaultFleetAccounts), "`numbers` of accounts in the scenarios fleet and proxy, from 1000 to 1000000, separated by commas")
+			flags.Duration(fs, &o.duration, "duration", bench.DefaultFleetDuration, "longest `time` of each measured phase of fleet and proxy")
+			flags.Duration(fs, &o.warmUp, "warm-up", bench.DefaultFleetDuration, "longest `time` for which fleet and proxy use further accounts before they measure repeated calls")
+			fs.StringVar(&o.profiles, "profiles", "", "write the nodes' processor and heap profiles of each phase of fleet and proxy into a `folder`")
 			fs.StringVar(&o.markdown, "markdown", "", "write the main figures as Markdown tables to a `file`")
 			fs.StringVar(&o.plots, "plots", "", "write plots as SVG and PNG into a `folder`")
 			fs.StringVar(&o.json, "json", "", "write all figures to a `file`")
@@ -118,11 +129,28 @@ func (o *benchFlags) config() (c bench.Config, err error) {
 	if c.Scenarios, err = chosen(o.scenarios, "scenario", bench.Scenarios(), func(s bench.Scenario) string { return s.Name }); err != nil {
 		return c, err
 	}
-	if o.strategies == "" {
-		c.Strategies = slices.DeleteFunc(c.Strategies, func(s bench.Strategy) bool { return s.OptIn })
-	}
 	if o.scenarios == "" {
 		c.Scenarios = slices.DeleteFunc(c.Scenarios, func(s bench.Scenario) bool { return s.OptIn })
+	}
+	if o.strategies == "" {
+		c.Strategies = slices.DeleteFunc(c.Strategies, func(s bench.Strategy) bool {
+			return s.OptIn && !slices.ContainsFunc(c.Scenarios, s.IsBaselineOf)
+		})
+	}
+	return c, nil
+}
+
+func (o *benchFlags) fleetConfig() (bench.FleetConfig, error) {
+	c := bench.FleetConfig{Duration: o.duration, WarmUp: o.warmUp, Profiles: o.profiles}
+	if o.duration <= 0 {
+		return c, command.Usagef("--duration must be more than 0s")
+	}
+	for text := range strings.SplitSeq(o.accounts, ",") {
+		accounts, err := strconv.Atoi(strings.TrimSpace(text))
+		if err != nil {
+			return c, command.Usagef("--accounts needs whole numbers, such as 1000,100000; %q is not one", text)
+		}
+		c.Accounts = append(c.Accounts, accounts)
 	}
 	return c, nil
 }
@@ -168,6 +196,9 @@ func (o *benchFlags) run(ctx context.Context, in *command.Input) error {
 	if err != nil {
 		return err
 	}
+	if c.Fleet, err = o.fleetConfig(); err != nil {
+		return err
+	}
 	c.Program = program
 	if o.other != (bench.Other{}) {
 		other, err := o.other.Strategy()
@@ -184,6 +215,9 @@ func (o *benchFlags) run(ctx context.Context, in *command.Input) error {
 	}
 	if err = errors.Join(prepareFile(o.json), prepareFile(o.markdown)); err == nil && o.plots != "" { // now, and not after the measurement
 		err = prepareFile(filepath.Join(o.plots, "grants-lost.svg"))
+	}
+	if err == nil && o.profiles != "" {
+		err = prepareFile(filepath.Join(o.profiles, "cpu.pprof"))
 	}
 	if err != nil {
 		return err
