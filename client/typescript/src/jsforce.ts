@@ -1,5 +1,6 @@
 // The adapter for jsforce, which keeps a token of its own and asks for another one only after a refusal.
 import { GrantdError, isTemporary } from './errors.js'
+import { guardRedirects, isVersion1, promiseClassOf, withStream, withToken, type HttpRequest, type Transport } from './jsforcetransport.js'
 import { accessTokenOf, type Token, type TokenCache } from './tokens.js'
 
 export interface JsforceConfig {
@@ -8,20 +9,7 @@ export interface JsforceConfig {
   refreshFn: (connection: { instanceUrl: string }, callback: (error: Error | null, accessToken?: string) => void) => void
 }
 
-interface HttpRequest {
-  method: string
-  url: string
-  headers?: Record<string, string>
-  body?: unknown
-}
-
-type Sending = Promise<{ statusCode: number } | undefined> & { stream: () => unknown }
-
-interface Transport {
-  httpRequest(request: HttpRequest, options?: { followRedirect?: unknown }): Sending
-}
-
-/** jsforce consults it before each request. After `waitRefresh`, it begins the request again. */
+/** jsforce 3 consults it before each request. After `waitRefresh`, it begins the request again. */
 interface RefreshDelegate {
   isRefreshing(): boolean
   waitRefresh(): Promise<void>
@@ -54,10 +42,12 @@ export class JsforceSession<Client extends object> {
       },
     })
     const { _transport: transport, _refreshDelegate: delegate } = this.client
-    if (!transport) throw new TypeError('grantd: account.jsforce needs the class Connection of jsforce 3')
+    if (!transport) throw new TypeError('grantd: account.jsforce needs the class Connection of jsforce')
+    const Promise1 = isVersion1(transport) && promiseClassOf(transport, instanceUrlOf(token))
     guardRedirects(transport)
     this.#watchAnswers(transport)
-    if (delegate) this.#readBeforeRequests(delegate)
+    if (Promise1) this.#readInTransport(transport, Promise1)
+    else if (delegate) this.#readBeforeRequests(delegate)
   }
 
   #use(token: Token): void {
@@ -96,6 +86,24 @@ export class JsforceSession<Client extends object> {
     }
   }
 
+  /** In jsforce 1, a request that waits for the delegate has no `stream`, so it waits in the transport. */
+  #readInTransport(transport: Transport, Promise1: PromiseConstructor): void {
+    const send = transport.httpRequest.bind(transport)
+    transport.httpRequest = (request) => {
+      const held = this.#token
+      if (this.#tokens.cached() === held) return send(request)
+      let sending: ReturnType<typeof send> | undefined
+      const start = () => (sending ??= send(withToken(request, accessTokenOf(held), accessTokenOf(this.#token))))
+      const read = this.#tokens.get().then((token) => this.#use(token))
+      const answer = read.then(start, (error: unknown) => {
+        if (!sending) throw error
+        return sending
+      })
+      // The stream is the outgoing request itself, so it cannot wait.
+      return withStream(Promise1.resolve(answer), () => start().stream())
+    }
+  }
+
   #watchAnswers(transport: Transport): void {
     const send = transport.httpRequest.bind(transport)
     transport.httpRequest = (request, options) => {
@@ -125,25 +133,6 @@ export class JsforceSession<Client extends object> {
   #atInstance(request: HttpRequest): HttpRequest {
     const { origin, pathname, search } = new URL(request.url)
     return this.#formerInstances.has(origin) ? { ...request, url: instanceUrlOf(this.#token) + pathname + search } : request
-  }
-}
-
-/**
- * Makes a jsforce connection drop its token when a redirect leaves the request's origin. By itself,
- * jsforce sends all headers to any address, and has no setting for a connection that prevents it.
- */
-function guardRedirects(transport: Transport): void {
-  const send = transport.httpRequest.bind(transport)
-  transport.httpRequest = (request, options) => {
-    let url = new URL(request.url)
-    let headers = Object.entries(request.headers ?? {}).filter(([name]) => !/^content-/i.test(name))
-    function follow(location: string) {
-      const next = new URL(location, url)
-      if (next.origin !== url.origin) headers = headers.filter(([name]) => !/^(authorization|x-sfdc-session|cookie)$/i.test(name))
-      url = next
-      return { method: 'GET', url: url.href, headers: Object.fromEntries(headers) }
-    }
-    return send(request, (options?.followRedirect ?? true) === true ? { ...options, followRedirect: follow } : options)
   }
 }
 

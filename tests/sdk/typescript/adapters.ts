@@ -10,6 +10,7 @@ import { Client as Graph } from '@microsoft/microsoft-graph-client'
 import { WebClient } from '@slack/web-api'
 import { Dropbox } from 'dropbox'
 import { Connection } from 'jsforce'
+import jsforce1 from 'jsforce-1'
 import { Octokit } from 'octokit'
 import { WebClient as WebClient7 } from 'slack-web-api-7'
 import { XeroClient } from 'xero-node'
@@ -35,16 +36,8 @@ export interface Vendor {
 export const vendors: Record<string, Vendor> = {
   fetch: plain((account) => account.fetch),
   proxy: plain((account) => account.proxy),
-  jsforce: {
-    provider: 'salesforce',
-    path: /^\/services\/data\/v[\d.]+\/query\?/,
-    answer: { totalSize: 1, done: true, records: [{ Name: 'Ada' }] },
-    refusal: [401, [{ errorCode: 'INVALID_SESSION_ID', message: 'Session expired or invalid' }]],
-    async client(account) {
-      const salesforce = await account.jsforce(Connection)
-      return async () => (await salesforce.query<{ Name: string }>('SELECT Name FROM Contact')).records[0].Name
-    },
-  },
+  'jsforce 3': jsforce(Connection),
+  'jsforce 1': jsforce(jsforce1.Connection),
   'Slack 8': slack((account, options) => new WebClient(undefined, { fetch: account.fetch, ...options })),
   'Slack 7': slack((account, options) => new WebClient7(undefined, { adapter: account.slackAdapter(), ...options })),
   HubSpot: {
@@ -165,6 +158,19 @@ function xero(Client: typeof XeroClient | typeof XeroClient19): Vendor {
       const client = withoutKey(account.xero(account.xero(new Client()))) // a client can be pointed anew
       assert.equal(client.readTokenSet().access_token, undefined)
       return async () => withoutKey(await client.accountingApi.getOrganisations('a-tenant')).body.organisations?.[0].name
+    },
+  }
+}
+
+function jsforce(Client: typeof Connection): Vendor {
+  return {
+    provider: 'salesforce',
+    path: /^\/services\/data\/v[\d.]+\/query\?/,
+    answer: { totalSize: 1, done: true, records: [{ Name: 'Ada' }] },
+    refusal: [401, [{ errorCode: 'INVALID_SESSION_ID', message: 'Session expired or invalid' }]],
+    async client(account) {
+      const salesforce = await account.jsforce(Client)
+      return async () => (await salesforce.query<{ Name: string }>('SELECT Name FROM Contact')).records[0].Name
     },
   }
 }

@@ -1,10 +1,12 @@
 // What the adapters must do beyond the conformance suite.
 import assert from 'node:assert/strict'
+import { PassThrough } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import { describe, test, type TestContext } from 'node:test'
 import { codeOf, Grantd, isNeedsReauth } from '@grantd/client'
 import { WebClient } from '@slack/web-api'
 import { Connection } from 'jsforce'
+import jsforce1 from 'jsforce-1'
 import { WebClient as WebClient7 } from 'slack-web-api-7'
 import { reply, vendors, type Vendor } from './adapters.js'
 import { dev, json, serve, unique } from './node.js'
@@ -88,29 +90,59 @@ test('Slack 7 sends a form with a file again after a refusal', async () => {
   assert.match(echo, /multipart\/form-data; boundary=.*a picture/)
 })
 
-test('jsforce follows a reconnect to another org, also with large bodies, streams and SOAP', { timeout: 120_000 }, async (t) => {
-  const large = 'x'.repeat(1 << 20)
-  const org = (name: string) => serve(t, async (request, response) => json(response, 200, { name, large, sent: await text(request) }))
-  const name = `${unique('orgs')}/crm`
-  await dev.connect(name, { facts: { instance_url: await org('old') } })
-  const account = new Grantd({ addr: dev.addr, key: dev.key, maxAge: '0s' }).account(name)
-  const salesforce = await account.jsforce(Connection)
-  await dev.connect(name, { facts: { instance_url: await org('new') } })
-  assert.deepEqual(await salesforce.request({ method: 'POST', url: '/things', body: large }), { name: 'new', large, sent: large })
+for (const [version, Client] of Object.entries({ 1: jsforce1.Connection, 3: Connection })) {
+  test(`jsforce ${version} follows a reconnect to another org, also with large bodies, streams and SOAP`, { timeout: 120_000 }, async (t) => {
+    const large = 'x'.repeat(1 << 20)
+    const org = (name: string) => serve(t, async (request, response) => json(response, 200, { name, large, sent: await text(request) }))
+    const name = `${unique('orgs')}/crm`
+    await dev.connect(name, { facts: { instance_url: await org('old') } })
+    const account = new Grantd({ addr: dev.addr, key: dev.key, maxAge: '0s' }).account(name)
+    const salesforce = await account.jsforce(Client)
+    await dev.connect(name, { facts: { instance_url: await org('new') } })
+    assert.deepEqual(await salesforce.request({ method: 'POST', url: '/things', body: large }), { name: 'new', large, sent: large })
 
-  const upload = salesforce.request<{ sent: string }>({ method: 'PUT', url: '/things' })
-  const answer = text(upload.stream().end('a stream'))
-  assert.equal((await upload).sent, 'a stream')
-  assert.match(await answer, /a stream/)
+    const upload = salesforce.request<{ sent: string }>({ method: 'PUT', url: '/things' })
+    const answer = text(upload.stream().pipe(new PassThrough()))
+    upload.stream().end('a stream')
+    assert.equal((await upload).sent, 'a stream')
+    assert.match(await answer, /a stream/)
 
-  let envelope = ''
-  const soap = await serve(t, async (request, response) => {
-    envelope = await text(request)
-    response.writeHead(404).end()
+    let envelope = ''
+    const soap = await serve(t, async (request, response) => {
+      envelope = await text(request)
+      response.writeHead(404).end()
+    })
+    await dev.connect(name, { facts: { instance_url: soap } })
+    await assert.rejects(salesforce.soap.getUserInfo())
+    assert.ok(envelope.includes(await account.accessToken()))
   })
-  await dev.connect(name, { facts: { instance_url: soap } })
-  await assert.rejects(salesforce.soap.getUserInfo())
-  assert.ok(envelope.includes(await account.accessToken()))
+
+  test(`jsforce ${version} keeps its session's headers only after a redirect within the origin`, { timeout: 120_000 }, async (t) => {
+    const seen: unknown[] = []
+    const elsewhere = await serve(t, ({ headers }, response) => {
+      seen.push(headers.authorization, headers['x-sfdc-session'])
+      json(response, 200, {})
+    })
+    const org = await serve(t, ({ url, headers }, response) => {
+      if (url === '/moved') seen.push(headers.authorization, headers['x-sfdc-session'])
+      response.writeHead(302, { Location: url === '/moved' ? elsewhere : '/moved' }).end()
+    })
+    const account = await dev.connect(`${unique('redirects')}/crm`, { facts: { instance_url: org } })
+    const salesforce = await account.jsforce(Client)
+    await salesforce.request({ method: 'GET', url: '/things', headers: { 'X-SFDC-SESSION': 'session' } })
+    assert.deepEqual(seen, [`Bearer ${await account.accessToken()}`, 'session', undefined, undefined])
+  })
+}
+
+test('jsforce 1 calls back after it has waited for a token', { timeout: 120_000 }, async (t) => {
+  const org = await serve(t, (_, response) => json(response, 200, { name: 'Ada' }))
+  const { name } = await dev.connect(`${unique('callbacks')}/crm`, { facts: { instance_url: org } })
+  const account = new Grantd({ addr: dev.addr, key: dev.key, maxAge: '0s' }).account(name)
+  const salesforce = await account.jsforce(jsforce1.Connection)
+  const call = () => new Promise((resolve) => void salesforce.request('/things', (error: unknown, result: unknown) => resolve(error ?? result)))
+  assert.deepEqual(await call(), { name: 'Ada' })
+  await account.disconnect({ revoke: 'never' })
+  assert.equal(codeOf(await call()), 'disconnected')
 })
 
 test('AWS needs a role', async () => {
