@@ -37,7 +37,7 @@ func releasedScriptOf(seed uint64) script {
 	r := rand.New(rand.NewPCG(seed, 1))
 	drawn := scriptOf(seed)
 	variants := releasedVariants(drawn.mode)
-	s := script{mode: drawn.mode, variants: strings.Fields(variants[r.IntN(len(variants))])}
+	s := script{mode: drawn.mode, forbidTransfers: drawn.forbidTransfers, variants: strings.Fields(variants[r.IntN(len(variants))])}
 	account := ""
 	for _, step := range drawn.steps {
 		step.overlaps, step.late = false, ""

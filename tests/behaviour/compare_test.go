@@ -29,6 +29,7 @@ var comparedScripts = map[string]string{
 
 	"a token is refreshed before it expires": "independent; link ada acme/a lifetime=20m; wait for=25m",
 	"a reinstall is claimed with a scope":    "latest-only; link ada acme/a; install ada; claim acme/a further-scope",
+	"a transfer is forbidden":                "latest-only refuse-transfers; link ada acme/a; link ada globex/a",
 	"a session token's shop installs":        "shops; import-token ada acme/a audience=api; install ada",
 	"all calls for a working account":        "independent; link ada acme/a user=u label=red; link bob acme/b" + allCalls(),
 	"all calls for a revoked grant":          "independent; link ada acme/a; uninstall ada silent" + allCalls(),
