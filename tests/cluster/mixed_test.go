@@ -33,9 +33,10 @@ var (
 	release1_0 = release{feature.Release1_0, history.Release1_0}
 	release1_1 = release{feature.Release1_1, history.Release1_1}
 	release1_2 = release{feature.Release1_2, history.Release1_2}
+	release1_3 = release{feature.Release1_3, history.Release1_3}
 
-	// newestRelease is the only release that the tests build without CLUSTER_LONG.
-	newestRelease = release1_2
+	// newestRelease is the release that most tests take without CLUSTER_LONG.
+	newestRelease = release1_3
 )
 
 // program builds the release. All releases have the program under the name that it had in the first.
@@ -48,7 +49,7 @@ func TestEveryRecordSurvivesMixedVersions(t *testing.T) {
 	t.Parallel()
 	releases := []release{newestRelease}
 	if long() {
-		releases = []release{release0_1, release0_2, release0_3, release0_4, release0_5, release1_0, release1_1, release1_2}
+		releases = []release{release0_1, release0_2, release0_3, release0_4, release0_5, release1_0, release1_1, release1_2, release1_3}
 	}
 	for _, r := range releases {
 		t.Run(r.version[:7], func(t *testing.T) {

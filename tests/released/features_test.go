@@ -15,8 +15,8 @@ import (
 
 // The newest release, and its level.
 const (
-	newest      = "34eb86ce"
-	newestLevel = feature.Release1_2
+	newest      = "2b0a9051"
+	newestLevel = feature.Release1_3
 )
 
 // schemas are the parts of an OpenAPI document that list what can be stored.

@@ -18,8 +18,8 @@ const (
 // feature, because nothing is refused: a leader writes whole records until all nodes have the level.
 const Patches = Release1_0
 
-// Current returns the level of this version.
-func Current() Level { return Release1_4 }
+// Current returns the level of this version, which is that of its newest feature.
+func Current() Level { return Release1_3 }
 
 // What each level has added, besides the fields of the catalogue that have its release in their tag since.
 //
