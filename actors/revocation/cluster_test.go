@@ -25,6 +25,7 @@ type cluster struct {
 	past        *integration.Integration // of the revocations; nil: it is not known any more
 	accounts    map[model.Ref]model.Account
 	revocations []model.Revocation
+	decided     result // the last decision
 
 	ownerErr, holdersErr                         error
 	hasOlderNode, hasWaitingLink, isBeingDeleted bool

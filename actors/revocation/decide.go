@@ -90,6 +90,11 @@ func (r *Revoker) spareOthers(ctx context.Context, res result, in *integration.I
 		if awaited, err := r.isAwaited(ctx, model.WaitingGrantQuery{IDs: grantIDs(a)}); awaited || err != nil {
 			res.spared, res.deferred = true, r.defers(a, in)
 			res.skip(model.ReasonGrantShared, "a link or an install that waits for its account has the same grant, which a revocation would end")
+			if res.deferred && err == nil {
+				var held bool
+				held, err = r.isHeld(ctx, a, false)
+				res.watches = !held && err == nil
+			}
 			return res, err
 		}
 	}

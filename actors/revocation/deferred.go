@@ -16,7 +16,7 @@ import (
 // skipped while there are any. It may also revoke only its own token, so the skipped revocation stays in the store.
 // The revocation of the last account resumes it.
 //
-// So does an operator who spares nobody. Nothing else does (I9).
+// So does an operator who spares nobody, and the expiry of a link or an install (watch.go). Nothing else does (I9).
 // That no active account holds a grant is not enough: the last one may be about to recover,
 // or may have taken the grant to another system.
 
@@ -95,6 +95,7 @@ func (r *Revoker) resume(ctx context.Context, all []model.Revocation, how model.
 		next.Account.Revoke = how
 		next.Since = time.Now().UTC()
 		next.At = next.Since
+		next.Tries = 0
 		if r.hasLostClient(&v.Account) {
 			next.Account.Revoke = model.RevokeResumed // which reports that
 		}
@@ -109,7 +110,7 @@ func (r *Revoker) resumeIfLast(ctx context.Context, a *model.Account) (held bool
 	if held, err = r.isHeld(ctx, a, false); held || err != nil {
 		return held, err
 	}
-	// An inactive account with the same token would have the resumed revocation deferred again, without end.
+	// An inactive account with the same token would have the resumed revocation deferred again.
 	if a.Replaced || revocationrules.Of(&r.integration(a.Integration).Entry).RevokesSingleTokens() {
 		if held, err = r.hasTokenHolder(ctx, a); held || err != nil {
 			return held, err
@@ -124,9 +125,26 @@ func (r *Revoker) resumeAfter(ctx context.Context, res result) {
 	a := &res.revocation.Account
 	sparesNobody := !a.Revoke.KeepsSharedGrant()
 	mayBeLast := res.deferred || sparesNobody && r.defers(a, r.integration(a.Integration))
-	if mayBeLast && !r.waitsForOwnAccount(res.revocation) {
-		r.tryToResume(ctx, a)
+	if !mayBeLast || r.waitsForOwnAccount(res.revocation) {
+		return
 	}
+	if res.deferred && r.wouldDeferAgain(ctx, res.revocation) {
+		return
+	}
+	r.tryToResume(ctx, a)
+}
+
+// wouldDeferAgain reports whether a revocation may still have a cause to wait. It repeats the decision itself, because
+// any cause that a separate check missed would let the revocation resume itself for ever.
+func (r *Revoker) wouldDeferAgain(ctx context.Context, v model.Revocation) bool {
+	asking, cancel := context.WithTimeout(ctx, resumeTimeout)
+	defer cancel()
+	v.Account.Revoke = model.RevokeResumed
+	res, err := r.decide(asking, v)
+	if err != nil && ctx.Err() == nil {
+		r.cfg.Logger.Warn("a revocation that waits for a shared grant could not be checked", "account", v.Account.Ref.String(), "err", err)
+	}
+	return res.deferred || err != nil
 }
 
 // resumeBefore precedes the result of an account's own revocation that has reached only its tokens, and so has not
@@ -164,6 +182,10 @@ func (r *Revoker) keepWaiting(ctx context.Context, v model.Revocation) (done boo
 	if !held {
 		next.Since = v.Since
 	}
+	return r.postpone(ctx, v, next)
+}
+
+func (r *Revoker) postpone(ctx context.Context, v, next model.Revocation) (done bool) {
 	if _, err := r.replace(ctx, v, next); err != nil {
 		return r.backOffAfterStoreError(ctx, v, err)
 	}

@@ -16,6 +16,7 @@
 //  4. result.go: the result goes into the account's history, and the tokens are destroyed.
 //
 // deferred.go keeps a skipped revocation until the grant's last account is disconnected, and index.go finds it then.
+// watch.go resumes one that was skipped for a link or an install.
 // replaced.go and remembered.go do the same for grants that a reconnect has replaced or a link has refused.
 // force.go ends these waits for a disconnect that spares nobody.
 // discard.go adds the grants that no account has. ports.go has what the package needs from the actors.

@@ -18,6 +18,7 @@ type result struct {
 	revealsOthers bool               // it depends on who else holds the grant
 	spared        bool               // it is skipped because an account holds the grant
 	deferred      bool               // it is skipped for now, and its tokens stay
+	watches       bool               // it is deferred only for a link or an install
 	left          model.OtherOutcome // why a replaced grant is skipped; empty: the other fields say it
 }
 
@@ -44,7 +45,10 @@ func (res *result) write(d *protocol.Draft) {
 	line.Attempt = ""
 	line.RevealsOthers = res.revealsOthers
 	d.Revoked = []model.Revocation{res.revocation}
-	if res.deferred {
+	switch {
+	case res.watches:
+		d.Revoke = []model.Revocation{watching(res.revocation, d.Now)}
+	case res.deferred:
 		d.Revoke = []model.Revocation{deferred(res.revocation, d.Now)}
 	}
 	res.count(d)

@@ -25,6 +25,7 @@ import (
 //	reconnect NAME GRANT [import] [unverified]
 //	refuse NAME WHY GRANT    the account has refused this consent
 //	decide [as=HOW]          what becomes of the newest revocation
+//	stored                   whether the last decision is resumed, if it is stored only now
 //	given FACT               one of the facts below
 //
 // A GRANT is [person=ada] [project=] [refresh=TOKEN] [access=TOKEN] [imported=TOKEN] [integration=demo] [observed]
@@ -51,6 +52,7 @@ var facts = map[string]func(*cluster){
 	"shard-down":     func(c *cluster) { c.holdersErr = model.ErrNoQuorum },
 	"older-node":     func(c *cluster) { c.hasOlderNode = true },
 	"waiting-link":   func(c *cluster) { c.hasWaitingLink = true },
+	"link-expired":   func(c *cluster) { c.hasWaitingLink = false },
 	"tenant-deleted": func(c *cluster) { c.isBeingDeleted = true },
 	"removed":        func(c *cluster) { clear(c.accounts) },
 	// The revocation's integration was deleted, and the scenario's has its id now.
@@ -90,6 +92,11 @@ func (c *cluster) play(s *script.Step) string {
 		return c.otherGrants(rec.Ref)
 	case "decide":
 		return c.decide(s)
+	case "stored":
+		if c.resumesAfter(c.decided) {
+			return "resumed"
+		}
+		return "waits"
 	case "given":
 		script.Choice(s, facts)(c)
 	default:
@@ -155,6 +162,7 @@ func (c *cluster) decide(s *script.Step) string {
 	if err != nil {
 		return "error: " + err.Error()
 	}
+	c.decided = res
 	verdict := string(res.what)
 	if reason := res.code + string(res.left); reason != "" {
 		verdict += " (" + reason + ")"
@@ -168,5 +176,14 @@ func (c *cluster) decide(s *script.Step) string {
 	if res.revealsOthers {
 		verdict += ", hidden"
 	}
+	if res.deferred && c.resumesAfter(res) {
+		verdict += ", resumes itself"
+	}
 	return verdict
+}
+
+func (c *cluster) resumesAfter(res result) bool {
+	c.hasResumed = false
+	c.revoker.resumeAfter(context.Background(), res)
+	return c.hasResumed
 }

@@ -22,6 +22,9 @@ func (r *Revoker) try(ctx context.Context, e model.Due) (done bool) {
 		retry.Sleep(ctx, storeErrorPause)
 		return false
 	}
+	if isWatching(&v) {
+		return r.watch(ctx, v)
+	}
 	if v.Account.Revoke == model.RevokeDeferred {
 		return r.keepWaiting(ctx, v)
 	}

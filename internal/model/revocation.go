@@ -62,7 +62,7 @@ type Revocation struct {
 	Account Account
 	Since   time.Time // when the account was disconnected
 	At      time.Time // the time of the next try
-	Tries   int       // failed tries
+	Tries   int       // tries that have failed, or have found the grant in a link or an install
 	// Revision is the revision of the stored revocation; 0: it is not stored yet.
 	Revision uint64
 }

@@ -72,6 +72,17 @@ func RevocationStatusOf(kind Kind, history []NumberedLine, now time.Time) (statu
 	return status, true
 }
 
+// LastRevocationResult stands in for [RevocationStatusOf] if later lines have displaced that of the disconnect.
+// generation is that of the disconnected account. ok is false if no line has a result for its tokens.
+func LastRevocationResult(generation uint64, history []NumberedLine) (status RevocationStatus, ok bool) {
+	for _, l := range history {
+		if outcome, ok := outcomeOf(l.Line); ok && l.Generation >= generation {
+			return RevocationStatus{outcome, l.At, l.Reason}, true
+		}
+	}
+	return RevocationStatus{}, false
+}
+
 // neverFetched reports whether an account may have had no token at the disconnect with which history
 // begins. Release 0.1 writes no line about that. For other accounts, time alone shows nothing: a
 // revocation waits for as long as the cluster is down or quiet.

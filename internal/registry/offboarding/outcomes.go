@@ -109,7 +109,9 @@ func (o *Offboarding) revocationStatus(ctx context.Context, j jobs.Job, a model.
 	if status, ok = model.RevocationStatusOf(a.Kind, lines, time.Now()); ok {
 		return status, true, nil
 	}
-	switch {
+	switch last, hasResult := model.LastRevocationResult(a.Credential.Generation, lines); {
+	case a.State == model.StateDisconnected && hasResult:
+		return last, true, nil
 	case a.State == model.StateDisconnected: // a copy that lags
 		return model.RevocationStatus{Outcome: model.GrantPending, At: a.UpdatedAt}, true, nil
 	case a.CreatedAt.After(j.AskedAt):

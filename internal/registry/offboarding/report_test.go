@@ -100,6 +100,10 @@ func TestReportFollowsTheHistory(t *testing.T) {
 	add("newer", model.StateActive, asked.Add(time.Minute), model.WhatCreated)
 	add("stays", model.StateDisconnected, earlier, model.WhatRevocationSkipped, model.WhatDisconnected)
 	add("waits", model.StateDisconnected, earlier, model.WhatDisconnected)
+	// Later lines have displaced that of the disconnect.
+	add("trimmed", model.StateDisconnected, earlier, model.WhatRevoked, model.WhatRevocationSkipped)
+	add("trimmed-earlier", model.StateDisconnected, earlier, model.WhatRevoked)
+	world.all[len(world.all)-1].Credential.Generation = 1
 	// The history, or the account, comes from a node that is behind.
 	was := []model.What{model.WhatRefreshed, model.WhatReactivated, model.WhatRevoked, model.WhatDisconnected, model.WhatCreated}
 	world.add("ended-again", model.StateDisconnected, earlier, earlier, was...)
@@ -111,6 +115,7 @@ func TestReportFollowsTheHistory(t *testing.T) {
 	o := newOffboarding(t, world)
 	got := reported(t, o, jobs.Job{ID: "r1", AskedAt: asked})
 	want := map[string]string{"acme/back": wire.GrantRevoked, "acme/long-back": wire.GrantUnknown, "acme/stays": wire.GrantNoWay, "acme/waits": wire.GrantPending,
+		"acme/trimmed": wire.GrantRevoked, "acme/trimmed-earlier": wire.GrantPending,
 		"acme/ended-again": wire.GrantPending, "acme/ended-first": wire.GrantPending, "acme/no-history": wire.GrantPending, "acme/active-still": wire.GrantRevoked}
 	if len(got) != len(want) {
 		t.Errorf("the report has %v", got)
