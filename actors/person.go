@@ -107,7 +107,7 @@ func needsProof(known model.Person, ids []model.HashedID) bool {
 	return !same && by.MayVary()
 }
 
-// openHolder gives the import of a consent the holder's id from the account's sealed profile.
+// openHolder gives the import of a consent the holder from the account's sealed profile.
 func (a *account) openHolder(im *imports.Import) error {
 	if a.sys.profiles == nil || !a.exists || len(im.What.Identity) == 0 {
 		return nil
@@ -116,7 +116,7 @@ func (a *account) openHolder(im *imports.Import) error {
 	if errors.Is(err, model.ErrSealed) { // What never opens names nobody.
 		return nil
 	}
-	im.HolderID = p.Holder.ID
+	im.Holder = p.Holder
 	return err
 }
 

@@ -42,6 +42,8 @@ type comparison struct {
 	isConsent bool
 	// moves is set if the import is a grant of another OAuth client.
 	moves bool
+	// holderSourcesDiffer is set if the holders' ids may be of different kinds.
+	holderSourcesDiffer bool
 }
 
 // result compares by the best source that names both people: the subjects, a permanent id, the holder's id, and then an
@@ -100,7 +102,12 @@ func (c *comparison) isFormerHolder() bool {
 
 // knowsPerson reports whether anything has named the account's person.
 func (c *comparison) knowsPerson() bool {
-	return len(c.known.subject) > 0 || c.known.Known() || c.knowsHolder()
+	return len(c.known.subject) > 0 || c.known.Known() || c.knowsHolder() || c.hasLostHolderSource()
+}
+
+// hasLostHolderSource reports whether the account's person has a holder's id, but the entry has no holder_id any more.
+func (c *comparison) hasLostHolderSource() bool {
+	return c.known.holder.Usable() && len(c.entry.HolderID) == 0 && c.entry.GrantHolder != catalog.HeldByOrganisation
 }
 
 func (c *comparison) crossesPairwiseClients() bool { return c.moves && c.entry.PairwiseSubjects }
@@ -123,6 +130,8 @@ func (c *comparison) compareHolders() likeness {
 	switch {
 	case !c.isConsent || !known.Usable() || !brought.Usable() || c.entry.GrantHolder == catalog.HeldByOrganisation:
 		return notCompared
+	case c.holderSourcesDiffer:
+		return notCompared
 	case known == brought:
 		return samePerson
 	case c.knowsHolder() && !c.isSubstitute(&c.brought):
@@ -131,8 +140,8 @@ func (c *comparison) compareHolders() likeness {
 	return notCompared
 }
 
-// knowsHolder reports whether another holder's id than the account's shows another person. A profile does not store the
-// source of that id, so this takes the entry's holder_id. Without it, the id is a copy of any of the other ids.
+// knowsHolder reports whether another holder's id from the same source shows another person. That takes the entry's
+// holder_id. Without it, the id is a copy of any of the other ids.
 func (c *comparison) knowsHolder() bool {
 	entry := c.entry
 	isPermanent := len(entry.HolderID) > 0 && entry.GrantHolder != catalog.HeldByOrganisation

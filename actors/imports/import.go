@@ -54,8 +54,8 @@ type Import struct {
 	Others *schedule.FirstRefreshes
 	// SealProfile puts a profile into a record's description; nil: accounts keep none.
 	SealProfile func(*model.Account, model.Profile) error
-	// HolderID is the holder's id in the account's profile, if the import is a consent; empty: there is none.
-	HolderID string
+	// Holder is the holder in the account's profile, if the import is a consent.
+	Holder model.Holder
 
 	// previousKind and change say what the account was before [Import.ChangeConnection].
 	previousKind, change string

@@ -24,10 +24,22 @@ func (im *Import) people() *comparison {
 		c.known.scopes = rec.Scopes.Granted
 	}
 	if c.isConsent && what.Profile != nil && im.previousKind == "" && (!c.moves || rec.Provider == im.Integration.Provider) {
-		c.known.holder = hashHolder(rec.Tenant, im.HolderID)
+		c.known.holder = hashHolder(rec.Tenant, im.Holder.ID)
 		c.brought.holder = hashHolder(rec.Tenant, what.Profile.Holder.ID)
+		c.holderSourcesDiffer = im.holderSourcesDiffer()
 	}
 	return c
+}
+
+// holderSourcesDiffer reports whether holder_id may have changed since the account got its holder. If the account has
+// not stored the source, another id may be due to any later edit of an integration that sets holder_id itself.
+func (im *Import) holderSourcesDiffer() bool {
+	known, brought, in := im.Holder, im.What.Profile.Holder, im.Integration
+	if known.Source.Path != "" {
+		return known.Source.Differs(brought.Source)
+	}
+	mayBeEdited := in.Overrides["holder_id"] != nil && in.UpdatedAt.After(im.Rec.CreatedAt)
+	return mayBeEdited && known.ID != brought.ID
 }
 
 func hashHolder(tenant, id string) model.HashedID {

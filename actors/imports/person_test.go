@@ -2,6 +2,7 @@ package imports
 
 import (
 	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -60,7 +61,7 @@ func importInto(rec *model.Account, entry *catalog.Provider, what model.Import) 
 	p := schedule.Planner{Policy: new(policy.Policy{}.WithDefaults()), Integration: in, Now: time.Now().UTC()}
 	return &Import{
 		Past: Past{Draft: protocol.NewDraft(rec, p, "n1"), Secrets: plainSecrets{}}, Exists: rec.State != "", What: what,
-		HolderID: string(rec.CurrentDescription().Profile),
+		Holder: model.Holder{ID: string(rec.CurrentDescription().Profile)},
 		SealProfile: func(a *model.Account, p model.Profile) error {
 			a.Description.Profile = model.Sealed(p.Holder.ID)
 			return nil
@@ -274,6 +275,47 @@ func TestWhichHoldersAreCompared(t *testing.T) {
 		what := sources{}.consentOf(tc.after, cmp.Or(tc.moveTo, "old"), "old")
 		if got := importInto(rec, &tc.entry, what).people().result(); got != tc.want {
 			t.Errorf("%s: got %d, want %d", name, got, tc.want)
+		}
+	}
+}
+
+func TestHoldersOfDifferentSourcesAreNotCompared(t *testing.T) {
+	holder := func(id, path, list string) model.Holder {
+		return model.Holder{ID: id, Source: model.HolderSource{Path: path, List: list}}
+	}
+	released := model.Holder{ID: "1"} // as version 1.3.0 has stored it
+	for name, tc := range map[string]struct {
+		known, brought      model.Holder
+		isSetting, isEdited bool // the integration sets holder_id; it was edited after the account was made
+		want                likeness
+	}{
+		"one source":              {holder("1", "a", ""), holder("2", "a", ""), true, true, otherPerson},
+		"an alternative is added": {holder("1", "a", ""), holder("2", "a", "a,b"), true, true, otherPerson},
+		"alternatives":            {holder("1", "a", "a,b"), holder("2", "b", "a,b"), true, true, otherPerson},
+		"another source":          {holder("1", "a", ""), holder("2", "b", ""), false, false, notCompared},
+		"equal by chance":         {holder("1", "a", ""), holder("1", "b", ""), true, true, notCompared},
+		"holder_id is removed":    {holder("1", "a", ""), model.Holder{}, false, true, notCompared},
+		"no source, an entry's":   {released, holder("2", "a", ""), false, true, otherPerson},
+		"no source, no edit":      {released, holder("2", "a", ""), true, false, otherPerson},
+		"no source, an edit":      {released, holder("2", "a", ""), true, true, notCompared},
+		"no source, the same id":  {released, holder("1", "a", ""), true, true, samePerson},
+	} {
+		s := sources{model.SourceHolder}
+		rec, g := s.connect(t, s.entry(), s.grant("ada")), s.grant("")
+		g.Profile.Holder = tc.brought
+		im := importInto(rec, s.entry(), s.consentOf(g, "old", ""))
+		im.Holder = tc.known
+		if tc.brought.ID == "" {
+			im.Integration.Entry.HolderID = nil
+		}
+		if tc.isSetting {
+			im.Integration.Overrides = map[string]json.RawMessage{"holder_id": []byte(`["a"]`)}
+		}
+		if tc.isEdited {
+			im.Integration.UpdatedAt = rec.CreatedAt.Add(time.Hour)
+		}
+		if got := im.people().result(); got != tc.want || im.IsUnverified() != (got == notCompared) {
+			t.Errorf("%s: got %d, want %d; unverified: %v", name, got, tc.want, im.IsUnverified())
 		}
 	}
 }

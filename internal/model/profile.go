@@ -34,6 +34,26 @@ type Holder struct {
 	ID    string `json:"id,omitempty"`
 	Name  string `json:"name,omitempty"`
 	Email string `json:"email,omitempty"`
+	// Source is zero if the ID is not from holder_id, or if a version up to 1.3.0 has stored it.
+	Source HolderSource `json:"source,omitzero"`
+}
+
+// WithoutNames returns what remains of a holder if the entry has omit_names.
+func (h Holder) WithoutNames() Holder { return Holder{ID: h.ID, Source: h.Source} }
+
+// HolderSource says where a holder's id was read.
+type HolderSource struct {
+	// Path is the element of holder_id that has yielded the id.
+	Path string `json:"path"`
+	// List has all elements, if there were several. They are alternative places of the same id.
+	List string `json:"list,omitempty"`
+}
+
+// Differs reports whether two ids are known to be of different sources, so that they cannot be compared.
+func (s HolderSource) Differs(other HolderSource) bool {
+	areKnown := s.Path != "" && other.Path != ""
+	areAlternatives := s.List != "" && s.List == other.List
+	return areKnown && s.Path != other.Path && !areAlternatives
 }
 
 // Organisation is a company, workspace, site or shop at a provider. Only the ID is always known.

@@ -47,7 +47,10 @@ type Element struct {
 func Build(entry *catalog.Provider, e Evidence) (model.Profile, map[string]string) {
 	b := builder{entry, e}
 	holder := b.holder()
-	if isOtherPerson := holder.ID != "" && e.Known.Holder.ID != "" && holder.ID != e.Known.Holder.ID; isOtherPerson {
+	switch known := e.Known.Holder; {
+	case holder.Source.Differs(known.Source) && holder.ID != known.ID: // It may be the same person.
+		b.Known = e.Known.ForOtherHolder()
+	case holder.ID != "" && known.ID != "" && holder.ID != known.ID:
 		b.Known = model.Profile{}
 	}
 	p, elements := b.organisations()
@@ -72,20 +75,39 @@ func (b *builder) holder() model.Holder {
 		only = b.Elements[0]
 	}
 	found := model.Holder{
-		ID:    b.read(b.entry.HolderID, only, cleanID),
 		Name:  b.read(profilerules.Of(b.entry).HolderNameSources(), only, cleanName),
 		Email: b.read(profilerules.Of(b.entry).HolderEmailSources(), only, cleanEmail),
 	}
-	if len(b.entry.HolderID) == 0 { // An id stays, so one of another kind must not stand in for the entry's.
-		found.ID = cleanID(b.HolderID)
-	}
+	found.ID, found.Source = b.holderID(only)
 	known := b.Known.Holder
 	isSamePerson := !b.IsNew || found.ID != "" && found.ID == known.ID
 	if !isSamePerson {
 		return found
 	}
 	// Some sources speak only at a consent, so what they have said stays. Applications keep the id.
-	return model.Holder{ID: cmp.Or(known.ID, found.ID), Name: cmp.Or(found.Name, known.Name), Email: cmp.Or(found.Email, known.Email)}
+	if known.ID != "" && known.ID != found.ID {
+		found.ID, found.Source = known.ID, known.Source
+	}
+	found.Name = cmp.Or(found.Name, known.Name)
+	found.Email = cmp.Or(found.Email, known.Email)
+	return found
+}
+
+func (b *builder) holderID(in Element) (string, model.HolderSource) {
+	paths := b.entry.HolderID
+	if len(paths) == 0 { // An id stays, so one of another kind must not stand in for the entry's.
+		return cleanID(b.HolderID), model.HolderSource{}
+	}
+	list := ""
+	if len(paths) > 1 {
+		list = strings.Join(paths, ",")
+	}
+	for _, path := range paths {
+		if id := b.read([]string{path}, in, cleanID); id != "" {
+			return id, model.HolderSource{Path: path, List: list}
+		}
+	}
+	return "", model.HolderSource{}
 }
 
 func cleanID(text string) string { return exact(text, maxID) }

@@ -114,7 +114,7 @@ func storedForm(p model.Profile, omitNames bool) model.Profile {
 		}
 	}
 	if omitNames {
-		p.Holder = model.Holder{ID: p.Holder.ID}
+		p.Holder = p.Holder.WithoutNames()
 	}
 	return p
 }

@@ -153,7 +153,7 @@ func enteredCredential(entry *catalog.Provider, access model.Token) (model.Kind,
 
 func (s profileSample) check(t *testing.T, g model.Grant) {
 	t.Helper()
-	if want := (model.Holder{ID: s.Holder[0], Name: s.Holder[1], Email: s.Holder[2]}); g.Profile.Holder != want {
+	if want := (model.Holder{ID: s.Holder[0], Name: s.Holder[1], Email: s.Holder[2], Source: g.Profile.Holder.Source}); g.Profile.Holder != want {
 		t.Errorf("the holder is %q, want %q", []string{g.Profile.Holder.ID, g.Profile.Holder.Name, g.Profile.Holder.Email}, s.Holder)
 	}
 	var organisations [][2]string

@@ -167,7 +167,7 @@ func (s *Store) summarise(ctx context.Context, id string, r *record) (Summary, e
 		return Summary{}, err
 	}
 	if in, ok := s.cfg.Integrations.Integration(r.Integration); ok && in.Entry.OmitNames {
-		d.Profile.Holder = model.Holder{ID: d.Profile.Holder.ID}
+		d.Profile.Holder = d.Profile.Holder.WithoutNames()
 		for i := range d.Profile.Organisations {
 			d.Profile.Organisations[i].Name = ""
 		}
