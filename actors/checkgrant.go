@@ -62,25 +62,6 @@ func (a *account) beginDueGrantCheck(now time.Time) {
 	}
 }
 
-// NoteReplaced implements [model.AccountOperations].
-func (s *System) NoteReplaced(ctx context.Context, ref model.Ref, generation uint64) error {
-	_, err := s.update(ctx, ref, func(a *account) error {
-		switch {
-		case a.rec.State != model.StateActive, len(a.handBacks) > 0:
-			return nil
-		case a.canCheckGrant():
-			if err := a.apply((*protocol.Draft).SuspectReplacement); err != nil {
-				return err
-			}
-			a.beginDueGrantCheck(time.Now())
-		case a.rec.Credential.Generation == generation && !a.sys.isClosing(ref.Tenant):
-			return a.apply(func(d *protocol.Draft) { d.EndReplaced("") })
-		}
-		return nil
-	})
-	return err
-}
-
 // canCheckGrant reports whether there is a request that would show if the grant works.
 func (a *account) canCheckGrant() bool {
 	if a.rec.Handover.Observed || a.sys.isClosing(a.ref.Tenant) {

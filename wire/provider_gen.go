@@ -660,7 +660,10 @@ type Provider struct {
 	// stay within these limits.
 	RateLimit *RateLimit `json:"rate_limit,omitempty"`
 	// How many valid tokens one person can have with one OAuth client before the provider revokes the
-	// oldest. grantd warns when a person's accounts reach this number.
+	// oldest. grantd warns when a person's accounts reach this number. With `1`, grantd also expects
+	// each consent to invalidate the earlier tokens of the same person or shop. An account that has
+	// those tokens gets the new ones, or is checked at the provider. If it cannot be checked, it
+	// changes to `needs_reauth`, unless the consent has returned the same token.
 	TokenCap int `json:"token_cap,omitempty"`
 	// The provider's page on which a person can remove an app's access, or a page that explains how to
 	// do that.

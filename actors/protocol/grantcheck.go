@@ -37,9 +37,18 @@ const replacedDetail = "the same person or shop has consented again, and the pro
 
 // EndReplaced changes an account to needs_reauth because a later consent has invalidated its tokens.
 func (d *Draft) EndReplaced(providerMessage string) {
+	d.loseGrant(replacedDetail, providerMessage)
+}
+
+// YieldRefreshToken changes an account to needs_reauth because a later consent has brought its refresh token for another.
+func (d *Draft) YieldRefreshToken() {
+	d.loseGrant("the same person or shop has consented again, and the provider has returned this refresh token, which may work only once", "")
+}
+
+func (d *Draft) loseGrant(detail, providerMessage string) {
 	d.After.Claim = nil
 	d.Step(refusal.Event{Kind: refusal.Revoked})
-	d.NeedsReauth(model.ReasonGrantReplaced, replacedDetail, providerMessage)
+	d.NeedsReauth(model.ReasonGrantReplaced, detail, providerMessage)
 }
 
 // BeginGrantCheck records that a request is about to be sent, which serves as the grant check if there is one.

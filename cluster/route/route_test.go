@@ -156,7 +156,7 @@ func (n *node) NoteRevoked(ctx context.Context, _ model.Ref, _ model.RevocationN
 func (n *node) CheckGrant(ctx context.Context, _ model.Ref) (model.NoticeResult, error) {
 	return model.NoticeChecking, n.do(ctx, "grant-check")
 }
-func (n *node) NoteReplaced(ctx context.Context, _ model.Ref, _ uint64) error {
+func (n *node) NoteReplaced(ctx context.Context, _ model.Ref, _ model.LaterConsent) error {
 	return n.do(ctx, "replaced")
 }
 func (n *node) NoteHandout(ctx context.Context, _ model.Ref, _ model.Handout) error {
@@ -362,7 +362,7 @@ var every = map[string]func(ctx context.Context, r *rig) error{
 		_, err := r.CheckGrant(ctx, crm)
 		return err
 	},
-	"replaced": func(ctx context.Context, r *rig) error { return r.NoteReplaced(ctx, crm, 7) },
+	"replaced": func(ctx context.Context, r *rig) error { return r.NoteReplaced(ctx, crm, model.LaterConsent{}) },
 	"hand-back": func(ctx context.Context, r *rig) error {
 		_, err := r.HandBack(ctx, crm)
 		return err

@@ -395,11 +395,11 @@ func (r *Router) CheckGrant(ctx context.Context, ref model.Ref) (model.NoticeRes
 }
 
 // NoteReplaced tells the shard's leader that a later consent has probably invalidated the account's tokens.
-func (r *Router) NoteReplaced(ctx context.Context, ref model.Ref, generation uint64) error {
+func (r *Router) NoteReplaced(ctx context.Context, ref model.Ref, consent model.LaterConsent) error {
 	_, err := change(ctx, r, &request[struct{}]{
 		shard: r.cfg.ShardOf(ref), idempotent: true,
 		do: func(ctx context.Context, node string) (struct{}, error) {
-			return struct{}{}, r.at(node).NoteReplaced(ctx, ref, generation)
+			return struct{}{}, r.at(node).NoteReplaced(ctx, ref, consent)
 		},
 	})
 	return err

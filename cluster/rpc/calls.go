@@ -134,7 +134,9 @@ var kinds = map[reflect.Type]kind{
 		}),
 	reflect.TypeFor[*rpcpb.Request_Replaced](): account(owned, (*rpcpb.Request).GetReplaced,
 		func(ctx context.Context, o Owned, ref model.Ref, m *rpcpb.ReplacedRequest) (*rpcpb.Response, error) {
-			return notedAnswer(o.NoteReplaced(ctx, ref, m.GetGeneration()))
+			return notedAnswer(o.NoteReplaced(ctx, ref, model.LaterConsent{
+				Generation: m.GetGeneration(), AccessHash: m.GetAccessHash(), RefreshHash: m.GetRefreshHash(), IsForOtherAccount: m.GetForOtherAccount(),
+			}))
 		}),
 	reflect.TypeFor[*rpcpb.Request_ReplicaToken](): account(owned, (*rpcpb.Request).GetReplicaToken,
 		func(ctx context.Context, o Owned, ref model.Ref, m *rpcpb.TokenRequest) (*rpcpb.Response, error) {
@@ -422,8 +424,11 @@ func (n otherNode) CheckGrant(ctx context.Context, ref model.Ref) (model.NoticeR
 }
 
 // NoteReplaced implements model.AccountOperations.
-func (n otherNode) NoteReplaced(ctx context.Context, ref model.Ref, generation uint64) error {
-	return n.note(ctx, &rpcpb.Request{Kind: &rpcpb.Request_Replaced{Replaced: &rpcpb.ReplacedRequest{Ref: toRef(ref), Generation: generation}}})
+func (n otherNode) NoteReplaced(ctx context.Context, ref model.Ref, consent model.LaterConsent) error {
+	return n.note(ctx, &rpcpb.Request{Kind: &rpcpb.Request_Replaced{Replaced: &rpcpb.ReplacedRequest{
+		Ref: toRef(ref), Generation: consent.Generation,
+		AccessHash: consent.AccessHash, RefreshHash: consent.RefreshHash, ForOtherAccount: consent.IsForOtherAccount,
+	}}})
 }
 
 func noticedAnswer(result model.NoticeResult, err error) (*rpcpb.Response, error) {

@@ -115,7 +115,9 @@ func (nobody) Retry(context.Context, model.Ref) (model.AccountView, error) {
 func (nobody) NoteRevoked(context.Context, model.Ref, model.RevocationNotice) (model.NoticeResult, error) {
 	return "", nil
 }
-func (nobody) NoteReplaced(context.Context, model.Ref, uint64) error { return model.ErrNotFound }
+func (nobody) NoteReplaced(context.Context, model.Ref, model.LaterConsent) error {
+	return model.ErrNotFound
+}
 
 func (nobody) CheckGrant(context.Context, model.Ref) (model.NoticeResult, error) {
 	return "", nil

@@ -289,8 +289,8 @@ func (w *world) CheckGrant(_ context.Context, ref model.Ref) (model.NoticeResult
 	return model.NoticeChecking, w.asked(ref)
 }
 
-func (w *world) NoteReplaced(_ context.Context, ref model.Ref, generation uint64) error {
-	return w.asked(ref, generation)
+func (w *world) NoteReplaced(_ context.Context, ref model.Ref, consent model.LaterConsent) error {
+	return w.asked(ref, consent)
 }
 
 func (w *world) NoteCalls(_ context.Context, ref model.Ref, seen model.Calls) error {

@@ -21,6 +21,8 @@ import (
 	"github.com/grantd/grantd/wire/rpcpb"
 )
 
+var laterConsent = model.LaterConsent{Generation: 7, AccessHash: []byte("access"), RefreshHash: []byte("refresh"), IsForOtherAccount: true}
+
 // call is a request to another node.
 type call struct {
 	name string
@@ -99,7 +101,9 @@ func calls() []call {
 		{"check of a credential", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").CheckCredential(ctx, crm) }, []any{crm}, sample()},
 		{"describe", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").Describe(ctx, crm, false) }, []any{crm}, sample()},
 		{"retry", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").Retry(ctx, crm) }, []any{crm}, sample()},
-		{"replaced grant", func(ctx context.Context, p *rpc.Peers) (any, error) { return nil, p.At("n2").NoteReplaced(ctx, crm, 7) }, []any{crm, uint64(7)}, nil},
+		{"replaced grant", func(ctx context.Context, p *rpc.Peers) (any, error) {
+			return nil, p.At("n2").NoteReplaced(ctx, crm, laterConsent)
+		}, []any{crm, laterConsent}, nil},
 		{"check of a grant", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").CheckGrant(ctx, crm) }, []any{crm}, model.NoticeChecking},
 		{"notice", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").NoteRevoked(ctx, crm, notice) }, []any{crm, notice}, model.NoticeNewer},
 		{"disconnect for a transfer", func(ctx context.Context, p *rpc.Peers) (any, error) {

@@ -310,7 +310,10 @@ type AnswerQuirks struct {
 	RetryAfterUnit TimeUnit `field:"retry_after_unit" topic:"errors" values:"seconds milliseconds timestamp timestamp_ms"`
 
 	// How many valid tokens one person can have with one OAuth client before the provider revokes the oldest.
-	// grantd warns when a person's accounts reach this number.
+	// grantd warns when a person's accounts reach this number. With `1`, grantd also expects each consent to
+	// invalidate the earlier tokens of the same person or shop. An account that has those tokens gets the new
+	// ones, or is checked at the provider. If it cannot be checked, it changes to `needs_reauth`, unless the
+	// consent has returned the same token.
 	TokenCap int `field:"token_cap" topic:"limits"`
 }
 

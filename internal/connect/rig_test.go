@@ -204,7 +204,7 @@ func (a *accounts) Edit(ctx context.Context, ref model.Ref, _ model.Edit) (model
 }
 
 // NoteReplaced implements Accounts.
-func (*accounts) NoteReplaced(context.Context, model.Ref, uint64) error { return nil }
+func (*accounts) NoteReplaced(context.Context, model.Ref, model.LaterConsent) error { return nil }
 
 // Discard implements Accounts.
 func (a *accounts) Discard(_ context.Context, in model.Import) error {

@@ -81,8 +81,9 @@ type AccountOperations interface {
 	CheckGrant(ctx context.Context, ref Ref) (NoticeResult, error)
 	// NoteReplaced says that a later consent has probably invalidated the account's tokens of some generation. The
 	// account asks the provider, and a refusal has the reason [ReasonGrantReplaced]. An account that cannot ask
-	// changes to needs_reauth at once. NoteReplaced can be repeated.
-	NoteReplaced(ctx context.Context, ref Ref, generation uint64) error
+	// changes to needs_reauth at once, unless the consent has returned one of its tokens. An account whose rotating
+	// refresh token goes to another account always changes at once. NoteReplaced can be repeated.
+	NoteReplaced(ctx context.Context, ref Ref, c LaterConsent) error
 	// NoteScopeRefusal adds the scopes to those that the account lacks.
 	NoteScopeRefusal(ctx context.Context, ref Ref, r ScopeRefusal) error
 	// NoteCalls merges the calls that a node has seen into those of the account, and may begin a refresh or a

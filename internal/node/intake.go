@@ -101,6 +101,6 @@ func (c connectAccounts) CheckGrant(ctx context.Context, ref model.Ref) (model.N
 }
 
 // NoteReplaced implements intake.Accounts.
-func (c connectAccounts) NoteReplaced(ctx context.Context, ref model.Ref, generation uint64) error {
-	return c.core.Accounts().NoteReplaced(ctx, ref, generation)
+func (c connectAccounts) NoteReplaced(ctx context.Context, ref model.Ref, consent model.LaterConsent) error {
+	return c.core.Accounts().NoteReplaced(ctx, ref, consent)
 }

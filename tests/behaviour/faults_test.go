@@ -91,11 +91,11 @@ func (a faultyAccounts) Discard(ctx context.Context, in model.Import) error {
 	return a.intakeAccounts.Discard(ctx, in)
 }
 
-func (a faultyAccounts) NoteReplaced(ctx context.Context, ref model.Ref, generation uint64) error {
+func (a faultyAccounts) NoteReplaced(ctx context.Context, ref model.Ref, consent model.LaterConsent) error {
 	if a.p.is("old-cluster") {
 		return model.ErrEarlierVersion
 	}
-	return a.intakeAccounts.NoteReplaced(ctx, ref, generation)
+	return a.intakeAccounts.NoteReplaced(ctx, ref, consent)
 }
 
 // oldLeader lets the import of a session token replace a working grant, as release 1.2.0 does.

@@ -5017,11 +5017,15 @@ func (x *NoticeRequest) GetReason() string {
 
 // ReplacedRequest says that a later consent has probably invalidated the tokens of an account.
 type ReplacedRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Ref           *Ref                   `protobuf:"bytes,1,opt,name=ref,proto3" json:"ref,omitempty"`
-	Generation    uint64                 `protobuf:"varint,2,opt,name=generation,proto3" json:"generation,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	Ref        *Ref                   `protobuf:"bytes,1,opt,name=ref,proto3" json:"ref,omitempty"`
+	Generation uint64                 `protobuf:"varint,2,opt,name=generation,proto3" json:"generation,omitempty"`
+	// The hashes of the consent's tokens, salted with the account's name.
+	AccessHash      []byte `protobuf:"bytes,3,opt,name=access_hash,json=accessHash,proto3" json:"access_hash,omitempty"`
+	RefreshHash     []byte `protobuf:"bytes,4,opt,name=refresh_hash,json=refreshHash,proto3" json:"refresh_hash,omitempty"`
+	ForOtherAccount bool   `protobuf:"varint,5,opt,name=for_other_account,json=forOtherAccount,proto3" json:"for_other_account,omitempty"` // another account has got those tokens, or they wait for one
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *ReplacedRequest) Reset() {
@@ -5066,6 +5070,27 @@ func (x *ReplacedRequest) GetGeneration() uint64 {
 		return x.Generation
 	}
 	return 0
+}
+
+func (x *ReplacedRequest) GetAccessHash() []byte {
+	if x != nil {
+		return x.AccessHash
+	}
+	return nil
+}
+
+func (x *ReplacedRequest) GetRefreshHash() []byte {
+	if x != nil {
+		return x.RefreshHash
+	}
+	return nil
+}
+
+func (x *ReplacedRequest) GetForOtherAccount() bool {
+	if x != nil {
+		return x.ForOtherAccount
+	}
+	return false
 }
 
 // Noticed says what a notice has done to the account.
@@ -9124,12 +9149,16 @@ const file_rpc_proto_rawDesc = "" +
 	"\x03ref\x18\x01 \x01(\v2\x12.grantd.rpc.v1.RefR\x03ref\x12;\n" +
 	"\voccurred_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\n" +
 	"occurredAt\x12\x16\n" +
-	"\x06reason\x18\x03 \x01(\tR\x06reason\"W\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\"\xc7\x01\n" +
 	"\x0fReplacedRequest\x12$\n" +
 	"\x03ref\x18\x01 \x01(\v2\x12.grantd.rpc.v1.RefR\x03ref\x12\x1e\n" +
 	"\n" +
 	"generation\x18\x02 \x01(\x04R\n" +
-	"generation\"!\n" +
+	"generation\x12\x1f\n" +
+	"\vaccess_hash\x18\x03 \x01(\fR\n" +
+	"accessHash\x12!\n" +
+	"\frefresh_hash\x18\x04 \x01(\fR\vrefreshHash\x12*\n" +
+	"\x11for_other_account\x18\x05 \x01(\bR\x0fforOtherAccount\"!\n" +
 	"\aNoticed\x12\x16\n" +
 	"\x06result\x18\x01 \x01(\tR\x06result\"\x81\x01\n" +
 	"\vFateRequest\x12$\n" +

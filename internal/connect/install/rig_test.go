@@ -209,7 +209,7 @@ func (nodeAccounts) ImportNewer(context.Context, model.Import, bool) (model.Impo
 	return model.Imported{}, nil
 }
 
-func (nodeAccounts) NoteReplaced(context.Context, model.Ref, uint64) error { return nil }
+func (nodeAccounts) NoteReplaced(context.Context, model.Ref, model.LaterConsent) error { return nil }
 
 func (nodeAccounts) CheckGrant(context.Context, model.Ref) (model.NoticeResult, error) {
 	return model.NoticeChecking, nil

@@ -55,7 +55,7 @@ func (c *cluster) CheckGrant(_ context.Context, ref model.Ref) (result model.Not
 	return result, nil
 }
 
-func (c *cluster) NoteReplaced(_ context.Context, ref model.Ref, _ uint64) error {
+func (c *cluster) NoteReplaced(_ context.Context, ref model.Ref, _ model.LaterConsent) error {
 	c.calls = append(c.calls, "replaced "+ref.String())
 	return nil
 }

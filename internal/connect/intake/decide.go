@@ -154,9 +154,10 @@ func (s *Situation) actionAfter(refusal error) Action {
 	return Discard
 }
 
+func (s *Situation) hasOwnTokens() bool { return !s.IsOutdated && !s.IsLent && !s.IsCopy }
+
 func (s *Situation) canRepair() bool {
-	hasOwnTokens := !s.IsOutdated && !s.IsLent && !s.IsCopy
-	return hasOwnTokens && s.Previous != nil && s.Previous.MayBeRepaired && !s.Previous.HasNewerTokens
+	return s.hasOwnTokens() && s.Previous != nil && s.Previous.MayBeRepaired && !s.Previous.HasNewerTokens
 }
 
 // mustRepairAtOnce reports whether the previous account gets the tokens of a grant that waits. An ordinary link does

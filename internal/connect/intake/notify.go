@@ -11,7 +11,7 @@ import (
 )
 
 // An entry can be wrong about which tokens a consent invalidates, and clocks about which consent was the last. So an
-// account is not declared broken here. It is told to ask the provider.
+// account is not declared broken here. It is told to compare its tokens with the consent's, and to ask the provider.
 
 // staleGrant is the age at which a waiting grant is checked once it is stored. The app may have been uninstalled.
 const staleGrant = 5 * time.Minute
@@ -41,7 +41,7 @@ func (a *admission) notify(ctx context.Context, d Decision) {
 	}
 	for i := range a.matches {
 		if m := &a.matches[i]; a.hasLostTokens(m, d) {
-			a.noteReplaced(ctx, &m.Account)
+			a.noteReplaced(ctx, m.Ref, a.consentFor(m, d))
 		}
 	}
 }
@@ -72,16 +72,34 @@ func (a *admission) hasLostTokens(m *Match, d Decision) bool {
 	return m.State == model.StateActive && !hasGotTokens && !getsTokensLater && !wasTold
 }
 
-func (s *Service) noteReplaced(ctx context.Context, account *model.Account) {
+// consentFor describes the consent to an account that has not got its tokens.
+func (a *admission) consentFor(m *Match, d Decision) model.LaterConsent {
+	hash := func(token model.Secret) []byte {
+		if token.IsZero() {
+			return nil
+		}
+		return m.HashOf(token)
+	}
+	isStored := a.holder != nil && a.holder.State == model.StateActive
+	waitsWithTokens := d.Waits && d.Action == Leave && a.situation.hasOwnTokens()
+	return model.LaterConsent{
+		Generation:        m.Credential.Generation,
+		AccessHash:        hash(model.AccessTokenOf(a.grant.Credential)),
+		RefreshHash:       hash(model.RefreshTokenOf(a.grant.Credential)),
+		IsForOtherAccount: isStored || waitsWithTokens && a.roleOf(&m.AccountView) == Unrelated,
+	}
+}
+
+func (s *Service) noteReplaced(ctx context.Context, ref model.Ref, consent model.LaterConsent) {
 	err := records.Persist(ctx, func() error {
-		err := s.cfg.Accounts.NoteReplaced(ctx, account.Ref, account.Credential.Generation)
+		err := s.cfg.Accounts.NoteReplaced(ctx, ref, consent)
 		if errors.Is(err, model.ErrEarlierVersion) { // It counts as temporary, and retries would use up the time for the check.
-			_, err = s.cfg.Accounts.CheckGrant(ctx, account.Ref)
+			_, err = s.cfg.Accounts.CheckGrant(ctx, ref)
 		}
 		return err
 	})
 	if err != nil && !errors.Is(err, model.ErrNotFound) {
-		s.cfg.Logger.Warn("an account could not be told that a consent has invalidated its tokens", "account", account.Ref.String(), "err", err)
+		s.cfg.Logger.Warn("an account could not be told that a consent has invalidated its tokens", "account", ref.String(), "err", err)
 	}
 }
 
@@ -146,7 +164,7 @@ func (s *Service) NoteOwnExchange(ctx context.Context, account *model.Account) {
 		}
 		for i := range matches {
 			if m := &matches[i]; m.State == model.StateActive && m.Ref != account.Ref {
-				s.noteReplaced(ctx, &m.Account)
+				s.noteReplaced(ctx, m.Ref, model.LaterConsent{Generation: m.Credential.Generation})
 			}
 		}
 	}

@@ -24,7 +24,7 @@ type Accounts interface {
 	Disconnect(ctx context.Context, ref model.Ref, revoke model.Revoke) (model.AccountView, error)
 	DisconnectForTransfer(ctx context.Context, ref model.Ref, generation uint64) (model.AccountView, error)
 	CheckGrant(ctx context.Context, ref model.Ref) (model.NoticeResult, error)
-	NoteReplaced(ctx context.Context, ref model.Ref, generation uint64) error
+	NoteReplaced(ctx context.Context, ref model.Ref, consent model.LaterConsent) error
 }
 
 // Profiles opens and finds the profiles of accounts. A profile.Vault is one.

@@ -22,6 +22,9 @@ type serverHabits struct {
 	failsOnce   bool                              // only the next lookup fails
 	scope       string                            // of introspections
 	refreshTime time.Duration
+
+	repeatsTokens     bool // each consent of a person returns the same tokens
+	omitsRefreshToken bool
 }
 
 type signInServer struct {
@@ -35,11 +38,18 @@ type signInServer struct {
 func (s *signInServer) issue(to signIn) map[string]any {
 	n := len(s.tokens)
 	access, refresh := fmt.Sprint("access-token-", n), fmt.Sprint("refresh-token-", n)
+	if s.habits.repeatsTokens {
+		access, refresh = "access-token-of-"+to.person, "refresh-token-of-"+to.person
+	}
 	if s.habits.jwtSub != nil {
 		access = nodetest.UnsignedJWT(map[string]any{"sub": s.habits.jwtSub(to, n), "n": n})
 	}
 	s.tokens[access], s.tokens[refresh] = to, to
 	answer := map[string]any{"access_token": access, "refresh_token": refresh, "token_type": "Bearer", "expires_in": 86400, "user": "answer-" + to.person}
+	if s.habits.omitsRefreshToken {
+		delete(answer, "refresh_token")
+		delete(answer, "expires_in")
+	}
 	if s.habits.idToken != nil {
 		claims := s.habits.idToken(to)
 		claims["iss"], claims["aud"], claims["exp"] = nodetest.Issuer, to.client, time.Now().Add(time.Hour).Unix()
