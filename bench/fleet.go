@@ -3,6 +3,7 @@ package bench
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"runtime/debug"
@@ -79,9 +80,12 @@ func fleet() Scenario {
 		Name: "fleet", Title: "first and repeated reads in a fleet with two accounts a tenant", OptIn: true,
 		fleetSize: DefaultFleetAccounts, tokenBytes: fleetTokenBytes, faults: answersAfter(answerTime), noHalfway: true,
 		run: func(ctx context.Context, t *trial) (*waits, error) {
-			read := func(ctx context.Context, c *httpCaller, target string, account int, now time.Time) bool {
+			read := func(ctx context.Context, c *httpCaller, target string, account int, now time.Time) error {
 				token, err := c.askOnce(ctx, target, now.Add(callerTimeout))
-				return err == nil && t.works(token, account, now)
+				if err == nil && !t.works(token, account, now) {
+					return errors.New("the provider does not accept the token for this account")
+				}
+				return err
 			}
 			return t.runFleet(ctx, fleetStep{"first reads", read}, fleetStep{"repeated reads", read})
 		},
@@ -125,7 +129,6 @@ func (t *trial) runFleet(ctx context.Context, first fleetStep, repeated ...fleet
 
 	load := newFleetLoad(m, len(t.accounts))
 	defer load.close()
-	load.run(ctx, min(warmUp, t.fleetConfig.Duration), usedAccount, first.call)
 	if err := t.measurePhase(ctx, load, load.unusedAccount, first); err != nil {
 		return nil, err
 	}

@@ -12,17 +12,18 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
-// fleetCall sends one request for an account, and reports whether the answer is right.
-type fleetCall func(ctx context.Context, c *httpCaller, target string, account int, now time.Time) bool
+// fleetCall sends one request for an account, and returns an error unless the answer is right.
+type fleetCall func(ctx context.Context, c *httpCaller, target string, account int, now time.Time) error
 
 // fleetLoad has callers who ask without a pause. An account stays with the caller who used it first, so a
 // repeated request has the same API key and reaches the same process.
 type fleetLoad struct {
-	manager fleetManager
-	callers []*fleetCaller
-	order   []int        // all accounts, shuffled
-	taken   atomic.Int64 // the next position in order
-	total   *waits       // of all phases, including the warm-ups
+	manager      fleetManager
+	callers      []*fleetCaller
+	order        []int        // all accounts, shuffled
+	taken        atomic.Int64 // the next position in order
+	total        *waits       // of all phases, including the warm-ups
+	firstFailure atomic.Pointer[error]
 }
 
 type fleetCaller struct {
@@ -63,20 +64,24 @@ func usedAccount(c *fleetCaller) (int, bool) { return c.used[rand.N(len(c.used))
 // reached returns how many accounts have been used.
 func (l *fleetLoad) reached() int { return min(int(l.taken.Load()), len(l.order)) }
 
-// run sends calls until the time is over or no account is left.
+// run sends calls until the time is over or no account is left. If there is any time, each caller sends one.
 func (l *fleetLoad) run(ctx context.Context, limit time.Duration, next accountChoice, call fleetCall) *waits {
 	w := newWaits()
 	begin := time.Now()
 	var work sync.WaitGroup
 	for _, c := range l.callers {
 		work.Go(func() {
-			for now := time.Now(); now.Sub(begin) < limit && ctx.Err() == nil; now = time.Now() {
+			for left := limit; left > 0 && ctx.Err() == nil; left = limit - time.Since(begin) {
 				account, ok := next(c)
 				if !ok {
 					return
 				}
-				served := call(ctx, c.httpCaller, l.manager.fleetTarget(account), account, now)
-				w.note(request{account: account}, time.Since(now), served)
+				now := time.Now()
+				err := call(ctx, c.httpCaller, l.manager.fleetTarget(account), account, now)
+				w.note(request{account: account}, time.Since(now), err == nil)
+				if err != nil {
+					l.firstFailure.CompareAndSwap(nil, new(err))
+				}
 			}
 		})
 	}
@@ -89,6 +94,8 @@ func (l *fleetLoad) run(ctx context.Context, limit time.Duration, next accountCh
 // measurePhase runs a phase, and adds it to the trial's result.
 func (t *trial) measurePhase(ctx context.Context, load *fleetLoad, next accountChoice, step fleetStep) error {
 	t.progress(", " + step.name)
+	// This opens connections, and lets the strategy finish what the previous phase has deferred.
+	load.run(ctx, min(warmUp, t.fleetConfig.Duration), usedAccount, step.call)
 	meter := &t.env.meter
 	sampling, stopSampling := context.WithCancel(ctx)
 	var memory memoryPeak
@@ -111,9 +118,12 @@ func (t *trial) measurePhase(ctx context.Context, load *fleetLoad, next accountC
 		return err
 	}
 
+	if err := load.firstFailure.Load(); err != nil {
+		t.fleet.FirstFailure = (*err).Error()
+	}
 	served := int(w.times.TotalCount())
 	if served == 0 {
-		return fmt.Errorf("bench: %s: none of %d calls got the right answer", step.name, w.failed)
+		return fmt.Errorf("bench: %s: none of %d calls succeeded: %s", step.name, w.failed, t.fleet.FirstFailure)
 	}
 	waited := waitsOf(w.times)
 	phase := FleetPhase{

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/grantd/grantd/bench/chart"
@@ -11,6 +12,8 @@ type Fleet struct {
 	// FillSeconds is the time until the strategy served all accounts.
 	FillSeconds float64      `json:"fill_seconds"`
 	Phases      []FleetPhase `json:"phases"`
+	// FirstFailure is the error of the first call that failed, if any did.
+	FirstFailure string `json:"first_failure,omitempty"`
 }
 
 // FleetPhase is a measured phase. Its processor time and memory are 0 if the system does not report them.
@@ -40,6 +43,9 @@ func combineFleets(runs []Result, statistic func([]float64) float64) *Fleet {
 	}
 	results := sample[Result]{runs, statistic}
 	all := &Fleet{FillSeconds: results.value(func(r Result) float64 { return r.Fleet.FillSeconds })}
+	for _, r := range runs {
+		all.FirstFailure = cmp.Or(all.FirstFailure, r.Fleet.FirstFailure)
+	}
 	for i, first := range runs[0].Fleet.Phases {
 		s := partOf(results, func(r Result) FleetPhase { return r.Fleet.Phases[i] })
 		all.Phases = append(all.Phases, FleetPhase{
@@ -84,6 +90,15 @@ func (t Table) fleetRows() []metricRow {
 		)
 	}
 	return rows
+}
+
+func (t Table) fleetNotes() (notes []string) {
+	for _, r := range t.Results {
+		if r.Fleet != nil && r.Fleet.FirstFailure != "" {
+			notes = append(notes, "the first failed call of "+r.Strategy+": "+r.Fleet.FirstFailure)
+		}
+	}
+	return notes
 }
 
 // fleetPlots draws the rate in each phase of a scenario against the accounts, if it ran with several sizes.

@@ -49,16 +49,22 @@ func (t *trial) checkProxying() error {
 }
 
 // call is a [fleetCall].
-func (a apiAnswer) call(ctx context.Context, c *httpCaller, target string, _ int, now time.Time) bool {
+func (a apiAnswer) call(ctx context.Context, c *httpCaller, target string, _ int, now time.Time) error {
 	var length int64
 	status, err := c.exchange(ctx, target+a.path, now.Add(callerTimeout), func(body io.Reader) (err error) {
 		length, err = io.Copy(io.Discard, body)
 		return err
 	})
-	if err != nil {
+	switch {
+	case err != nil:
 		c.close()
+		return err
+	case status != http.StatusOK:
+		return statusError(status)
+	case length != int64(a.length):
+		return fmt.Errorf("the answer has %d of %d bytes", length, a.length)
 	}
-	return err == nil && status == http.StatusOK && length == int64(a.length)
+	return nil
 }
 
 // plainProxy runs a proxy that adds the same token to all requests.

@@ -194,6 +194,7 @@ func (t Table) notes() (notes []string) {
 		}
 	}
 	notes = append(notes, t.overloadNotes()...)
+	notes = append(notes, t.fleetNotes()...)
 	notes = append(notes, t.costNotes()...)
 	for _, l := range t.LeftOut {
 		notes = append(notes, l.Strategy+" is left out: "+l.Reason)

@@ -79,7 +79,7 @@ var suites = []*suite{
 			"tests/cluster", "tests/chaos", "tests/grants", "tests/manual", "tests/proxy", "tests/balancer", "tests/operations", "tests/kill",
 			"tests/mcp", "tests/credentials", "tests/pages", "tests/support/authserver", "tests/quirks:TestEntriesAtEmulators",
 			"bench:TestOnlyALockSavesTheGrant", "bench:TestKilledProcessesStartAgain", "bench:TestOthersAnswerForAProcessThatStaysAway",
-			"bench:TestReplicatedPostgres*",
+			"bench:TestReplicatedPostgres*", "bench:TestRivalsServeAFleet",
 			"internal/moving/accountfile/database:TestPostgres", "internal/moving/accountfile/database:TestMariaDB",
 			"internal/cli/moving:TestImportFromPostgres", "internal/cli:TestMariaDB*", "internal/cli:TestNoGrantIsLostWhileAccountsChangeSides", "internal/cli:TestShellsComplete",
 		},

@@ -5,6 +5,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -63,5 +65,30 @@ func TestBenchMeasuresManyAccounts(t *testing.T) {
 	out := runBench(t, &r, "scale", "--accounts", "300", "--in-use", "50", "--wake", "150", "--rate-limit", "200", "--token-bytes", "2000", "--lifetime", "10m", "--watch", "100ms")
 	if r.Accounts != 300 || r.DiskMiB == 0 || r.TokensAsked == 0 || r.TokensFailed > 0 || r.StartSeconds == 0 || r.Replays+r.Woken.ExpiredRefreshes != 0 || !strings.Contains(out, "150 of 150") {
 		t.Errorf("%+v\n%s", r, out)
+	}
+}
+
+func TestBenchReadsAndProxiesInAFleet(t *testing.T) {
+	t.Parallel()
+	if runtime.GOOS != "linux" {
+		t.Skip("only Linux reports the processor time and memory of other processes")
+	}
+	var report bench.Report
+	profiles := t.TempDir()
+	out := runBench(t, &report, "--strategies", "grantd,go-proxy", "--scenarios", "fleet,proxy",
+		"--accounts", "1000", "--duration", "100ms", "--warm-up", "1m", "--profiles", profiles)
+	results := slices.Concat(report.Tables[0].Results, report.Tables[1].Results)
+	if len(results) != 3 {
+		t.Fatalf("want grantd in both scenarios, and go-proxy in one:\n%s", out)
+	}
+	for _, r := range results {
+		repeated := r.Fleet.Phases[1]
+		hasCost := repeated.CPUMicroseconds > 0 && repeated.PeakServerMemoryMiB > 0
+		if r.Failed+r.GrantsLost > 0 || repeated.Reached != 1000 || !hasCost {
+			t.Errorf("%s:\n%s", r.Strategy, out)
+		}
+	}
+	if files, _ := os.ReadDir(profiles); len(files) != 10 {
+		t.Errorf("want two profiles for each of five phases, got %v", files)
 	}
 }

@@ -62,7 +62,8 @@ func TestBenchRunsNoMoreThanWasAskedFor(t *testing.T) {
 
 func TestBenchRunsWhatIsOptInOnlyIfItIsNamed(t *testing.T) {
 	for flags, want := range map[benchFlags]string{
-		{scenarios: "hot"}: "no-lock oauth2 postgres redis grantd grantd-3 grantd-3-killed hot",
+		{scenarios: "hot"}:   "no-lock oauth2 postgres redis grantd grantd-3 grantd-3-killed hot",
+		{scenarios: "proxy"}: "no-lock oauth2 postgres redis grantd grantd-3 grantd-3-killed go-proxy nginx proxy",
 		{strategies: "none"}: "hot same-second jitter slow flapping lost-answer hang-up killed killed-forgiving stays-away " +
 			"revoked refused tenant-hangs fresh",
 		{strategies: "postgres-3", scenarios: "refresh-cost,read-cost"}: "postgres-3 refresh-cost read-cost",
@@ -112,6 +113,17 @@ func TestBenchRunsAStrategyWithAnotherBuild(t *testing.T) {
 	for _, name := range []string{"grantd@", "grantd@./missing", "unknown@./old", "@./old"} {
 		if _, err := (&benchFlags{strategies: name}).config(); err == nil || !strings.Contains(err.Error(), name) {
 			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
+func TestBenchRefusesOnlyImpossibleFleets(t *testing.T) {
+	for flag, possible := range map[string]bool{
+		"--accounts=1000, 1000000": true, "--accounts=999": false, "--accounts=1000001": false, "--accounts=100,000": false,
+		"--accounts=many": false, "--duration=1s": true, "--duration=0s": false, "--warm-up=0s": true, "--warm-up=-1s": false,
+	} {
+		if r := benchFailing(flag); (r.Code != 2) != possible {
+			t.Errorf("%s: %+v", flag, r)
 		}
 	}
 }
