@@ -3,6 +3,7 @@ package imports
 import (
 	"slices"
 
+	"github.com/grantd/grantd/actors/protocol"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -26,20 +27,20 @@ func (im *Import) people() *comparison {
 	if c.isConsent && what.Profile != nil && im.previousKind == "" && (!c.moves || rec.Provider == im.Integration.Provider) {
 		c.known.holder = hashHolder(rec.Tenant, im.Holder.ID)
 		c.brought.holder = hashHolder(rec.Tenant, what.Profile.Holder.ID)
-		c.holderSourcesDiffer = im.holderSourcesDiffer()
+		c.holderSourcesDiffer = im.holderSourcesDiffer(c.known.IDs)
 	}
 	return c
 }
 
-// holderSourcesDiffer reports whether holder_id may have changed since the account got its holder. If the account has
-// not stored the source, another id may be due to any later edit of an integration that sets holder_id itself.
-func (im *Import) holderSourcesDiffer() bool {
-	known, brought, in := im.Holder, im.What.Profile.Holder, im.Integration
+// holderSourcesDiffer reports whether holder_id is known to have changed since the account got its holder. Versions up to
+// 1.3.0 have not stored the holder's source, but one of the person's ids may be from the earlier path.
+func (im *Import) holderSourcesDiffer(knownIDs []model.HashedID) bool {
+	known, brought := im.Holder, im.What.Profile.Holder
 	if known.Source.Path != "" {
 		return known.Source.Differs(brought.Source)
 	}
-	mayBeEdited := in.Overrides["holder_id"] != nil && in.UpdatedAt.After(im.Rec.CreatedAt)
-	return mayBeEdited && known.ID != brought.ID
+	hasIDFromAPI := slices.ContainsFunc(knownIDs, func(id model.HashedID) bool { return id.Source == model.SourceAPI })
+	return known.ID != brought.ID && hasIDFromAPI && protocol.LacksHolderID(knownIDs, im.Integration)
 }
 
 func hashHolder(tenant, id string) model.HashedID {

@@ -285,35 +285,38 @@ func TestHoldersOfDifferentSourcesAreNotCompared(t *testing.T) {
 	}
 	released := model.Holder{ID: "1"} // as version 1.3.0 has stored it
 	for name, tc := range map[string]struct {
-		known, brought      model.Holder
-		isSetting, isEdited bool // the integration sets holder_id; it was edited after the account was made
-		want                likeness
+		known, brought model.Holder
+		knownPath      string // in facts_request, from which the person has an id; the entry has request.id
+		want           likeness
 	}{
-		"one source":              {holder("1", "a", ""), holder("2", "a", ""), true, true, otherPerson},
-		"an alternative is added": {holder("1", "a", ""), holder("2", "a", "a,b"), true, true, otherPerson},
-		"alternatives":            {holder("1", "a", "a,b"), holder("2", "b", "a,b"), true, true, otherPerson},
-		"another source":          {holder("1", "a", ""), holder("2", "b", ""), false, false, notCompared},
-		"equal by chance":         {holder("1", "a", ""), holder("1", "b", ""), true, true, notCompared},
-		"holder_id is removed":    {holder("1", "a", ""), model.Holder{}, false, true, notCompared},
-		"no source, an entry's":   {released, holder("2", "a", ""), false, true, otherPerson},
-		"no source, no edit":      {released, holder("2", "a", ""), true, false, otherPerson},
-		"no source, an edit":      {released, holder("2", "a", ""), true, true, notCompared},
-		"no source, the same id":  {released, holder("1", "a", ""), true, true, samePerson},
+		"one source":               {holder("1", "a", ""), holder("2", "a", ""), "", otherPerson},
+		"an alternative is added":  {holder("1", "a", ""), holder("2", "a", "a,b"), "", otherPerson},
+		"alternatives":             {holder("1", "a", "a,b"), holder("2", "b", "a,b"), "", otherPerson},
+		"another source":           {holder("1", "a", ""), holder("2", "b", ""), "", notCompared},
+		"equal by chance":          {holder("1", "a", ""), holder("1", "b", ""), "", notCompared},
+		"holder_id is removed":     {holder("1", "a", ""), model.Holder{}, "", notCompared},
+		"no source, no evidence":   {released, holder("2", "a", ""), "", otherPerson},
+		"no source, the same path": {released, holder("2", "a", ""), "request.id", otherPerson},
+		"no source, another path":  {released, holder("2", "a", ""), "request.email", notCompared},
+		"no source, the same id":   {released, holder("1", "a", ""), "", samePerson},
 	} {
 		s := sources{model.SourceHolder}
-		rec, g := s.connect(t, s.entry(), s.grant("ada")), s.grant("")
+		first, g := s.grant("ada"), s.grant("")
+		if tc.knownPath != "" {
+			first.PersonIDs = []model.PersonID{{Source: model.SourceAPI, Field: tc.knownPath, Value: "1"}}
+			g.PersonIDs = []model.PersonID{{Source: model.SourceAPI, Field: "request.id", Value: "2"}}
+		}
+		rec := s.connect(t, s.entry(), first)
 		g.Profile.Holder = tc.brought
 		im := importInto(rec, s.entry(), s.consentOf(g, "old", ""))
 		im.Holder = tc.known
 		if tc.brought.ID == "" {
 			im.Integration.Entry.HolderID = nil
 		}
-		if tc.isSetting {
-			im.Integration.Overrides = map[string]json.RawMessage{"holder_id": []byte(`["a"]`)}
-		}
-		if tc.isEdited {
-			im.Integration.UpdatedAt = rec.CreatedAt.Add(time.Hour)
-		}
+		// An edit, such as a new client secret, shows no change of holder_id.
+		im.Integration.Overrides = map[string]json.RawMessage{"holder_id": []byte(`["request.id"]`)}
+		im.Integration.UpdatedAt = rec.CreatedAt.Add(time.Hour)
+		im.Integration.Entry.FactsRequest = &catalog.FactsRequest{}
 		if got := im.people().result(); got != tc.want || im.IsUnverified() != (got == notCompared) {
 			t.Errorf("%s: got %d, want %d; unverified: %v", name, got, tc.want, im.IsUnverified())
 		}
