@@ -24,7 +24,7 @@ type account struct {
 
 	loaded bool
 	exists bool
-	// rec is the stored record. It is published, so it is replaced and never changed.
+	// rec is the stored record. Answers share it, so it is replaced and never changed.
 	rec *model.Account
 	rev uint64
 	// claimAttempt is the attempt of the record's claim. request says when its request ends, by this
@@ -33,7 +33,7 @@ type account struct {
 	request      schedule.Request
 	lookup       *claimLookup // asks for the fate of the record's claim; nil: not needed
 	// writeInDoubt: a write that seemed to fail may still take effect. Until that is ruled
-	// out, nothing is published, and the record is read anew for each message.
+	// out, the record is read anew for each message.
 	writeInDoubt bool
 	// disconnectedRec is the disconnected record from before an import changed the account's kind or
 	// integration, if a refresh for it was under way.
@@ -88,10 +88,13 @@ func (a *account) integration() *integration.Integration { return a.sys.integrat
 func (a *account) Receive(ctx actor.Context) {
 	defer panics.Watch()
 	switch ctx.Message().(type) {
-	case *actor.Started, *actor.Stopping, *actor.Restarting:
+	case *actor.Started:
+		a.sys.views.add(a.ref, &a.view)
+		return
+	case *actor.Stopping, *actor.Restarting:
 		return
 	case *actor.Stopped:
-		a.sys.snapshots.withdraw(a.ref)
+		a.sys.views.remove(a.ref)
 		a.failWaiters(model.ErrNotOwner)
 		a.exclusive.failWaiting(model.ErrNotOwner)
 		a.watchWaiters()

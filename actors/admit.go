@@ -61,7 +61,7 @@ func (s *System) admitAndAwait(ctx context.Context, ref model.Ref, overloaded on
 // admit decides whether a caller must queue, or is refused. first says that no other caller waits for the account.
 // A caller that joins work under way adds no load, so it is always admitted.
 func (s *System) admit(ref model.Ref, first bool, overloaded onOverload) (queues bool, refusal error) {
-	underWay := func() bool { return s.snapshots.busy(ref) }
+	underWay := func() bool { return s.views.busy(ref) }
 	if overloaded == queueCaller && s.load.HasQueue() {
 		return !underWay(), nil
 	}

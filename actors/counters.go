@@ -43,11 +43,11 @@ type Counters struct {
 	CommitFailures atomic.Int64
 	Overloaded     atomic.Int64 // callers refused because the node cannot store more refreshes
 	Panics         atomic.Int64
-	SnapshotReads  atomic.Int64 // tokens handed out past the mailbox
-	StoreReads     atomic.Int64 // of them, from the store, for there was no actor
+	CacheReads     atomic.Int64 // requests for tokens whose record was in memory
+	StoreReads     atomic.Int64 // those whose record was not
 	Proofs         atomic.Int64 // reads whose lease had run out, so that the shard's ownership had to be proved
 	Waiting        atomic.Int64 // gauge: callers inside actors
-	Actors         atomic.Int64 // gauge: accounts in memory
+	Actors         atomic.Int64 // gauge: accounts with an actor
 	ScheduledLag   schedule.Lag
 }
 

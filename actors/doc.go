@@ -8,7 +8,7 @@
 //     outcome is committed there before any caller gets the token.
 //   - No request is sent for an account whose grant has ended, except for the retries of retry.go.
 //
-// A token that is still fresh does not go through the mailbox: it is read from a snapshot.
+// A token that is still fresh needs no actor: it is read from the store's cache.
 //
 // Others store and replicate the records ([Store]), seal the secrets ([Sealer]), talk to
 // providers ([Provider]) and reach other nodes ([Peers]).

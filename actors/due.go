@@ -27,11 +27,11 @@ func (sh *shard) refreshTasks() schedule.Tasks {
 	return schedule.Tasks{
 		Due: sh.store.Due, Next: sh.store.NextDue, Wait: sys.schedulePause, MaxInFlight: most, MaxPerIntegration: max(1, most*3/4),
 		Slack: func(ref model.Ref) time.Duration {
-			rec, _, err := sh.store.Load(ref)
+			rec, _, err := sh.store.LoadCached(ref)
 			if err != nil {
 				return 0
 			}
-			return schedule.Slack(&rec)
+			return schedule.Slack(rec)
 		},
 		Begin: func(e model.Due, ready time.Time) {
 			arrived := sys.load.TrackMessage(true)

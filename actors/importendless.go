@@ -41,7 +41,7 @@ func (s *System) exchangeNonExpiring(ctx context.Context, a model.Account) (afte
 		return a, false
 	}
 	sh, now := s.of(a.Ref), time.Now()
-	if rec := sh.peek(a.Ref, now); rec == nil || rec.Credential.Generation != a.Credential.Generation {
+	if rec := sh.peek(a.Ref); rec == nil || rec.Credential.Generation != a.Credential.Generation {
 		return a, false // newer credentials were imported
 	}
 	what := model.Import{

@@ -56,9 +56,12 @@ func (s *System) awaitNarrow(ctx context.Context, ref model.Ref, r model.NarrowR
 
 // peekNarrow returns the token that the account's actor has published for its present record, or nil.
 func (s *System) peekNarrow(ref model.Ref, asked model.Narrowing, now time.Time) *narrow.Token {
-	published := s.snapshots.narrow(ref)
-	rec, _ := s.snapshots.get(ref, now)
-	if published == nil || rec == nil {
+	published := s.views.narrow(ref, now)
+	if published == nil {
+		return nil
+	}
+	rec := s.of(ref).peek(ref)
+	if rec == nil {
 		return nil
 	}
 	return published.Token(asked, rec, s.integration(rec.Integration))

@@ -540,6 +540,11 @@ func (v view) Load(ref model.Ref) (model.Account, uint64, error) {
 	return v.load(v.node, ref)
 }
 
+func (v view) LoadCached(ref model.Ref) (*model.Account, bool, error) {
+	a, _, err := v.Load(ref)
+	return &a, false, err
+}
+
 func (v view) Commit(_ context.Context, c model.Change) (uint64, error) {
 	if v.dead.Load() {
 		return 0, model.ErrNoQuorum

@@ -17,6 +17,10 @@ import (
 type Store interface {
 	// Load returns the record and its revision, or model.ErrNotFound.
 	Load(ref model.Ref) (model.Account, uint64, error)
+	// LoadCached is like Load, and as current, but usually answers from memory, which hit reports. The record has
+	// [model.OmittedSecret] in place of its refresh token, so it must never be committed. It is shared, and must
+	// not be changed.
+	LoadCached(ref model.Ref) (a *model.Account, hit bool, err error)
 	// Commit makes the change durable on a majority and returns the record's
 	// new revision. It fails with model.ErrConflict (the record changed,
 	// nothing was written), model.ErrNotOwner or model.ErrNoQuorum

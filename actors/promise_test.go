@@ -162,7 +162,7 @@ func TestNobodySeesATokenBeforeItIsDurable(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		ref, _ := r.account("crm")
 		r.token(ref)
-		time.Sleep(time.Second) // its snapshot is published
+		time.Sleep(time.Second)
 		var answered atomic.Bool
 		r.during(brings(2), func(model.Change) {
 			time.Sleep(2 * time.Second)

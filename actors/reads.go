@@ -8,23 +8,20 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
-// Account returns the record, or model.ErrNotOwner if this node does not own the
+// Account returns the record of [Store.LoadCached], or model.ErrNotOwner if this node does not own the
 // shard. So callers always see what was written before.
 func (s *System) Account(ctx context.Context, ref model.Ref) (model.AccountView, error) {
 	sh := s.of(ref)
 	if err := sh.ensureOwned(ctx, time.Now()); err != nil {
 		return model.AccountView{}, err
 	}
-	rec, _, err := sh.store.Load(ref)
-	view := model.AccountView{Account: rec}
+	rec, _, err := sh.store.LoadCached(ref)
+	if err != nil {
+		return model.AccountView{}, err
+	}
+	view := model.AccountView{Account: rec.Clone()}
 	sh.showWait(&view)
-	return view, err
-}
-
-// Published returns the record that the account's actor has published, which must not be changed. It is nil if the
-// account has no actor on this node, or while the actor replaces the token or the state.
-func (s *System) Published(ref model.Ref) *model.Account {
-	return s.snapshots.look(ref)
+	return view, nil
 }
 
 // History returns a page of what happened to an account, newest first, or
@@ -44,22 +41,25 @@ func (s *System) History(ctx context.Context, ref model.Ref, below uint64, limit
 // a replica's. In all other cases only the owner can answer, and the error is
 // model.ErrNotOwner.
 func (s *System) ReplicaToken(ctx context.Context, ref model.Ref, minTTL time.Duration) (model.Token, error) {
-	rec, _, err := s.of(ref).store.Load(ref)
+	rec, _, err := s.of(ref).store.LoadCached(ref)
 	switch {
 	case err != nil && !errors.Is(err, model.ErrNotFound):
 		return model.Token{}, err
-	case err != nil || s.isClosing(ref.Tenant) || !s.CanServe(&rec, minTTL, s.now()):
+	case err != nil || s.isClosing(ref.Tenant) || !s.CanServe(rec, minTTL, s.now()):
 		return model.Token{}, model.ErrNotOwner
 	}
-	t, err := s.openToken(ctx, &rec)
+	t, err := s.openToken(ctx, rec)
 	t.Replica = err == nil
 	return t, err
 }
 
 // ReplicaAccount returns the record as this node has it.
 func (s *System) ReplicaAccount(_ context.Context, ref model.Ref) (model.AccountView, error) {
-	rec, _, err := s.of(ref).store.Load(ref)
-	return model.AccountView{Account: rec, Replica: err == nil}, err
+	rec, _, err := s.of(ref).store.LoadCached(ref)
+	if err != nil {
+		return model.AccountView{}, err
+	}
+	return model.AccountView{Account: rec.Clone(), Replica: true}, nil
 }
 
 // ReplicaHistory returns a page of history as this node has it.
@@ -70,7 +70,7 @@ func (s *System) ReplicaHistory(_ context.Context, ref model.Ref, below uint64, 
 }
 
 func (sh *shard) history(ref model.Ref, below uint64, limit int) (model.History, error) {
-	if _, _, err := sh.store.Load(ref); err != nil {
+	if _, _, err := sh.store.LoadCached(ref); err != nil {
 		return model.History{}, err
 	}
 	return sh.store.History(ref, below, limit)

@@ -11,7 +11,7 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
-// What an account's actor has of its record: read once, written by commits, and published after each.
+// What an account's actor has of its record: read once, and written by commits.
 
 // ensure loads the record if necessary, and handles a claim that it finds.
 func (a *account) ensure() error {
@@ -48,7 +48,6 @@ func (a *account) load() error {
 			a.request.Gone, a.request.Unanswerable = sys.previousBootDeadline().Add(schedule.MaxTransitTime), true
 		}
 	}
-	a.publish()
 	a.planReviewIfHeld() // The write that held it may have seemed to fail.
 	return nil
 }
@@ -68,8 +67,8 @@ func (a *account) apply(rule func(*protocol.Draft)) error {
 	return a.commit(d)
 }
 
-// commit writes the account's next record. When it returns nil, the record is durable and
-// published. After an error the record is read anew before it is used again.
+// commit writes the account's next record. When it returns nil, the record is durable, and
+// reads show it. After an error the record is read anew before it is used again.
 func (a *account) commit(d *protocol.Draft) error {
 	sys, change := a.sys, &d.Change
 	change.Ref, change.Expect = a.ref, a.rev
@@ -81,15 +80,12 @@ func (a *account) commit(d *protocol.Draft) error {
 	if a.job != nil && a.job.scheduled && len(a.waiters) == 0 && a.view.pending.Load() <= 1 { // Nobody waits for it.
 		change.RoundSize = a.shard.sched.UnderWay()
 	}
-	a.view.replacing.Store(change.After.Credential.Generation != a.rec.Credential.Generation || change.After.State != a.rec.State)
-	defer a.view.replacing.Store(false)
 	rev, err := a.shard.store.Commit(sys.commitContext(), *change)
 	a.shard.revoker.Index(change.Revoke...)
 	a.shard.indexUnidentified(&change.After)
 	if err != nil {
 		sys.counters.CommitFailures.Add(1)
 		a.loaded = false
-		a.view.record.Store(nil) // readers look into the store, until it is read anew
 		switch {
 		case errors.Is(err, model.ErrUnknownOutcome):
 			a.settleUnknownWrite()
@@ -110,7 +106,6 @@ func (a *account) commit(d *protocol.Draft) error {
 		a.shard.newTokens.Add(time.Now())
 	}
 	a.exists, a.rec, a.rev, a.loaded = true, &after, rev, true
-	a.publish()
 	a.shard.sched.EntryWritten(model.Due{At: after.Schedule.NextRefreshAt, Ref: a.ref, Integration: after.Integration})
 	a.shard.revoker.Schedule(change.Revoke...)
 	a.planReviewIfHeld()
@@ -126,16 +121,6 @@ func (a *account) settleUnknownWrite() {
 	err := a.shard.store.Barrier(ctx)
 	if a.writeInDoubt = err != nil; a.writeInDoubt {
 		sys.log.Warn("outcome of a write stays unknown; every later write checks the record's revision", "account", a.ref.String(), "err", err)
-	}
-}
-
-// publish makes the record visible to reads that do not go through the mailbox.
-func (a *account) publish() {
-	if a.writeInDoubt {
-		return
-	}
-	if first := a.view.record.Swap(a.rec) == nil; first {
-		a.sys.snapshots.add(a.ref, &a.view)
 	}
 }
 

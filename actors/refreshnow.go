@@ -17,7 +17,7 @@ func (s *System) Refresh(ctx context.Context, ref model.Ref, stale *uint64) (mod
 	if err := s.mayServe(ctx, ref, time.Now()); err != nil {
 		return model.AccountView{}, err
 	}
-	if rec := s.of(ref).peek(ref, time.Now()); rec != nil && (stale == nil || *stale == rec.Credential.Generation) {
+	if rec := s.of(ref).peek(ref); rec != nil && (stale == nil || *stale == rec.Credential.Generation) {
 		if a, ok := s.exchangeNonExpiring(ctx, *rec); ok {
 			return model.AccountView{Account: a}, nil
 		}

@@ -12,26 +12,16 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
-func TestIdleAccountsLeaveMemoryAndComeBack(t *testing.T) {
+func TestReadsNeitherKeepNorStartAnActor(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
 		ref, _ := r.account("crm")
 		c := r.system.Counters()
-		r.token(ref)
-		if c.Actors.Load() != 1 || c.SnapshotReads.Load() != 1 {
-			t.Errorf("%d actors, %d snapshot reads", c.Actors.Load(), c.SnapshotReads.Load())
+		for range 30 {
+			r.token(ref)
+			time.Sleep(10 * time.Second)
 		}
-		time.Sleep(5 * time.Minute)
-		if n := c.Actors.Load(); n != 0 {
-			t.Errorf("%d actors after five idle minutes", n)
-		}
-		r.token(ref)
-		if n := c.StoreReads.Load(); n != 1 {
-			t.Errorf("%d reads of the store; the snapshot of an actor that is gone is left", n)
-		}
-		time.Sleep(time.Second)
-		r.token(ref)
-		if c.Actors.Load() != 1 || c.SnapshotReads.Load() != 2 {
-			t.Errorf("%d actors, %d snapshot reads", c.Actors.Load(), c.SnapshotReads.Load())
+		if c.Actors.Load() != 0 || c.CacheReads.Load() != 30 || c.StoreReads.Load() != 0 {
+			t.Errorf("%d actors, %d reads of the cache, %d of the store", c.Actors.Load(), c.CacheReads.Load(), c.StoreReads.Load())
 		}
 	})
 }

@@ -44,7 +44,7 @@ func (a *account) timeOutWaiters() {
 
 // timedOut returns the error for a caller whose own time has ended.
 func (s *System) timedOut(ref model.Ref) error {
-	if s.snapshots.isQueued(ref) {
+	if s.views.isQueued(ref) {
 		return errQueued
 	}
 	return model.WaitTimedOut()

@@ -152,7 +152,7 @@ type System struct {
 	incidents      *incident.Tracker
 	narrowGuard    *narrow.Guard
 	load           admission.Load
-	snapshots      snapshots
+	views          views
 	counters       Counters
 	jobs           tracker
 	attempts       protocol.Attempts

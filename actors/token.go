@@ -10,7 +10,6 @@ import (
 	"github.com/grantd/grantd/actors/protocol"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/ownstack"
 	"github.com/grantd/grantd/internal/refreshqueue"
 )
 
@@ -18,14 +17,13 @@ import (
 // waiters.go.
 
 // Token returns the account's current token if it lives for minTTL more. Otherwise it waits
-// for a refresh until ctx ends. A fresh token does not go through the mailbox: it is read
-// from the snapshot of the account's actor, or from the store if the account has no actor.
+// for a refresh until ctx ends. A fresh token is read from the store's cache, and needs no actor.
 func (s *System) Token(ctx context.Context, ref model.Ref, minTTL time.Duration) (_ model.Token, err error) {
 	sh, now := s.of(ref), time.Now()
 	if err := s.mayServe(ctx, ref, now); err != nil {
 		return model.Token{}, err
 	}
-	rec, hasActor := sh.read(ref, now)
+	rec := sh.readForCaller(ref)
 	now = s.now()
 	if rec != nil && rec.UseIsNews(now) {
 		defer func() {
@@ -39,13 +37,11 @@ func (s *System) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 		if s.isClosing(ref.Tenant) {
 			return model.Token{}, model.ErrClosing
 		}
-		rec = sh.peek(ref, time.Now())
+		rec = sh.peek(ref)
 		now = s.now()
 	}
 	if s.CanServe(rec, minTTL, now) {
-		if !hasActor {
-			sh.startActor(ref)
-		}
+		sh.resolveInterruptedRefresh(rec)
 		return s.openToken(ctx, rec)
 	}
 	r := s.askForRefresh(ctx, ref, queueCaller, func(a *account, w waiter) {
@@ -61,7 +57,7 @@ func (s *System) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 	}
 	if r.err != nil {
 		s.countRefused(ref, r.err)
-		r.err = s.withTokenValidUntil(r.err, cmp.Or(s.snapshots.look(ref), rec), minTTL)
+		r.err = s.withTokenValidUntil(r.err, cmp.Or(sh.peek(ref), rec), minTTL)
 	} else if s.isClosing(ref.Tenant) { // the deletion began meanwhile
 		return model.Token{}, model.ErrClosing
 	}
@@ -77,12 +73,12 @@ func (s *System) CanServe(rec *model.Account, minTTL time.Duration, now time.Tim
 }
 
 // tokenOrRefusal answers a caller who has got no turn for a refresh. The schedule may have refreshed the account
-// meanwhile, and its actor has published the token then.
+// meanwhile.
 func (s *System) tokenOrRefusal(ctx context.Context, ref model.Ref, minTTL time.Duration, refusal error) (model.Token, error) {
 	if ctx.Err() != nil || s.mayServe(ctx, ref, time.Now()) != nil {
 		return model.Token{}, refusal
 	}
-	if rec := s.snapshots.look(ref); s.CanServe(rec, minTTL, s.now()) {
+	if rec := s.of(ref).peek(ref); s.CanServe(rec, minTTL, s.now()) {
 		return s.openToken(ctx, rec)
 	}
 	return model.Token{}, refusal
@@ -116,42 +112,41 @@ func (s *System) awaitReplacement(ctx context.Context, ref model.Ref, generation
 	})
 }
 
-// peek returns the record of [shard.read], and starts the account's actor.
-func (sh *shard) peek(ref model.Ref, now time.Time) *model.Account {
-	rec, hasActor := sh.read(ref, now)
-	if rec != nil && !hasActor {
-		sh.startActor(ref)
+// peek returns the record of [Store.LoadCached]. It is nil if this node does not lead the shard, or if the account
+// cannot be read. The account's actor can then say why.
+func (sh *shard) peek(ref model.Ref) *model.Account {
+	rec, _ := sh.read(ref)
+	return rec
+}
+
+// readForCaller is [shard.peek] for a request for the token, which it counts.
+func (sh *shard) readForCaller(ref model.Ref) *model.Account {
+	rec, hit := sh.read(ref)
+	if hit {
+		sh.sys.counters.CacheReads.Add(1)
+	} else if rec != nil {
+		sh.sys.counters.StoreReads.Add(1)
 	}
 	return rec
 }
 
-// read returns the account's record without asking its actor; nil: this node does not own
-// the shard, or there is no such account.
-func (sh *shard) read(ref model.Ref, now time.Time) (_ *model.Account, hasActor bool) {
+func (sh *shard) read(ref model.Ref) (_ *model.Account, hit bool) {
 	if !sh.owned() {
 		return nil, false
 	}
-	published, replacing := sh.sys.snapshots.get(ref, now)
-	if published != nil {
-		sh.sys.counters.SnapshotReads.Add(1)
-		return published, true
-	}
-	var rec model.Account
-	err := ownstack.Run(func() (err error) {
-		rec, _, err = sh.store.Load(ref)
-		return err
-	})
+	rec, hit, err := sh.store.LoadCached(ref)
 	if err != nil {
 		return nil, false
 	}
-	sh.sys.counters.StoreReads.Add(1)
-	return &rec, replacing
+	return rec, hit
 }
 
-// startActor starts the account's actor if there is room. It publishes a snapshot, and takes care of an interrupted refresh.
-func (sh *shard) startActor(ref model.Ref) {
-	if sh.sys.counters.Actors.Load() < int64(sh.sys.policy.MaxActors) {
-		sh.signal(ref, func(*account) {}, nil)
+// resolveInterruptedRefresh starts the actor of an account that has a claim, if there is room. The actor finds the
+// claim when it loads the record, which may be long before the schedule would have woken it.
+func (sh *shard) resolveInterruptedRefresh(rec *model.Account) {
+	isUnattended := rec.Claim != nil && sh.sys.views.of(rec.Ref) == nil
+	if isUnattended && sh.sys.counters.Actors.Load() < int64(sh.sys.policy.MaxActors) {
+		sh.signal(rec.Ref, func(*account) {}, nil)
 	}
 }
 

@@ -86,7 +86,7 @@ func (s *System) OpenCircuits() (n int) {
 // countRefused counts a caller that got no token because the provider fails.
 func (s *System) countRefused(ref model.Ref, err error) {
 	if errors.Is(err, model.ErrProviderUnavailable) && !errors.Is(err, integration.ErrPaused) {
-		if rec := s.of(ref).peek(ref, time.Now()); rec != nil {
+		if rec := s.of(ref).peek(ref); rec != nil {
 			s.admission.Unserved(rec.Integration)
 		}
 	}

@@ -3,7 +3,6 @@ package envelope
 import (
 	"context"
 	"errors"
-	"fmt"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -147,49 +146,4 @@ func TestPanicInAFetchDoesNotBlockOthers(t *testing.T) {
 			t.Error(err)
 		}
 	})
-}
-
-func TestCacheDropsUnusedKeysets(t *testing.T) {
-	c := newCache(8)
-	add := func(tenant string) {
-		_, f, _ := c.join(tenant, false)
-		f.opened = &opened{tenant: tenant}
-		c.land(f)
-	}
-	add("busy")
-	for i := range 100 {
-		if c.get("busy") == nil {
-			t.Fatalf("the tenant in use was dropped after %d others", i)
-		}
-		add(fmt.Sprintf("idle%d", i))
-		if i%7 == 0 {
-			c.forget(fmt.Sprintf("idle%d", i))
-		}
-		if len(c.open) > 8 || len(c.clock) != len(c.open) {
-			t.Fatalf("%d keysets, %d on the clock", len(c.open), len(c.clock))
-		}
-	}
-	for i, o := range c.clock {
-		if o.at != i || c.open[o.tenant] != o {
-			t.Errorf("%s is at %d, not %d", o.tenant, i, o.at)
-		}
-	}
-	if len(c.flights) != 0 {
-		t.Errorf("%d flights are left", len(c.flights))
-	}
-}
-
-// A refresh opens a token, and seals the next one when the provider has answered. Meanwhile other
-// refreshes begin.
-func TestFullCacheKeepsNewKeysetsForARound(t *testing.T) {
-	const size = 8
-	c := newCache(size)
-	for i := range 5 * size {
-		c.put(&opened{tenant: fmt.Sprint(i)})
-		for recent := max(i-size+1, 0); recent <= i; recent++ {
-			if c.open[fmt.Sprint(recent)] == nil {
-				t.Fatalf("keyset %d was dropped for keyset %d", recent, i)
-			}
-		}
-	}
 }

@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"github.com/tink-crypto/tink-go/v2/aead"
+	"github.com/tink-crypto/tink-go/v2/aead/aesgcm"
 	"github.com/tink-crypto/tink-go/v2/keyset"
+	"github.com/tink-crypto/tink-go/v2/tink"
 
 	"github.com/grantd/grantd/internal/model"
 )
@@ -49,11 +51,24 @@ func (s *Sealer) fetch(ctx context.Context, tenant string, create bool) (*opened
 	if err != nil {
 		return nil, err
 	}
-	a, err := aead.New(handle)
+	a, err := primitiveOf(handle)
 	if err != nil {
 		return nil, fmt.Errorf("keyset of tenant %q: %w", tenant, err)
 	}
-	return &opened{tenant: tenant, aead: a, keys: keysOf(handle, Keys(wrapped))}, nil
+	return &opened{aead: a, keys: keysOf(handle, Keys(wrapped))}, nil
+}
+
+// primitiveOf returns the AEAD of a keyset. Most keysets have one key, and need none of the tables in which Tink
+// finds a ciphertext's key. Those would take a third of the memory, and most of the garbage collector's time.
+func primitiveOf(h *keyset.Handle) (tink.AEAD, error) {
+	entry, err := h.Primary()
+	if err != nil {
+		return nil, err
+	}
+	if key, ok := entry.Key().(*aesgcm.Key); ok && h.Len() == 1 {
+		return aesgcm.NewAEAD(key)
+	}
+	return aead.New(h)
 }
 
 func (s *Sealer) create(ctx context.Context, tenant string) ([]byte, error) {

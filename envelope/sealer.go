@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"slices"
 	"time"
+	"unsafe"
 
+	"github.com/grantd/grantd/internal/cache"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -13,20 +15,21 @@ import (
 type Sealer struct {
 	kek     *KEK
 	keysets Keysets
-	cache   *cache
+	cache   *keysetCache
 }
 
-const (
-	// maxOpen is how many tenants' keysets are kept open, at about 2 KB each.
-	maxOpen = 10_000
-	// fetchTimeout bounds how long loading or creating a keyset may take, for
-	// callers whose context does not.
-	fetchTimeout = 10 * time.Second
-)
+// fetchTimeout bounds how long loading or creating a keyset may take, for
+// callers whose context does not.
+const fetchTimeout = 10 * time.Second
 
-// New makes a Sealer.
+// New makes a Sealer with a cache budget of its own.
 func New(kek *KEK, keysets Keysets) *Sealer {
-	return &Sealer{kek: kek, keysets: keysets, cache: newCache(maxOpen)}
+	return NewWithBudget(kek, keysets, cache.NewBudget(cache.DefaultBytes))
+}
+
+// NewWithBudget makes a Sealer that keeps keysets open within a shared budget.
+func NewWithBudget(kek *KEK, keysets Keysets, budget *cache.Budget) *Sealer {
+	return &Sealer{kek: kek, keysets: keysets, cache: newKeysetCache(budget)}
 }
 
 // Seal encrypts a secret under its label. A tenant's first Seal makes the tenant's keyset,
@@ -64,7 +67,8 @@ func (s *Sealer) Open(ctx context.Context, label model.Label, sealed model.Seale
 	if err != nil {
 		return model.Secret{}, fmt.Errorf("%w: %s of %s/%s, generation %d", model.ErrSealed, label.Field, label.Tenant, label.Account, label.Generation)
 	}
-	return model.NewSecret(string(plain)), nil
+	// Nothing else refers to plain, and a copy would be a quarter of what a request allocates.
+	return model.NewSecret(unsafe.String(unsafe.SliceData(plain), len(plain))), nil
 }
 
 // Reseal returns a secret as the tenant's primary key seals it: the value itself, if that key

@@ -19,6 +19,7 @@ func (g *Group) Account(ref model.Ref) (a model.Account, rev uint64, err error) 
 
 // viewAccount is [Group.view] for the record of an account.
 func (g *Group) viewAccount(ref model.Ref, fn func(value []byte, rev uint64) error) error {
+	g.db.reads.Add(1)
 	err := g.view(accountKey(ref), fn)
 	if errors.Is(err, ErrNotFound) {
 		return errNoAccount
@@ -31,6 +32,23 @@ func (g *Group) viewAccount(ref model.Ref, fn func(value []byte, rev uint64) err
 // after starts at the first account.
 func (g *Group) Accounts(after model.Ref, tenant string, fn func(model.Account) (more bool)) error {
 	return g.Search(model.Query{After: after, Tenant: tenant}, nil, fn)
+}
+
+// AccountRefs returns the names of up to limit accounts after the given one, in order. It reads no records.
+func (g *Group) AccountRefs(after model.Ref, limit int) (refs []model.Ref, err error) {
+	it, err := g.iter(accountSpan(after, ""))
+	if err != nil {
+		return nil, err
+	}
+	for ok := it.First(); ok && len(refs) < limit; ok = it.Next() {
+		key := it.Key()[groupKeyLen+1:]
+		ref, err := parseRef(key[1:])
+		if err != nil {
+			return nil, errors.Join(err, it.Close())
+		}
+		refs = append(refs, ref)
+	}
+	return refs, it.Close()
 }
 
 func accountSpan(from model.Ref, tenant string) (lo, hi []byte) {

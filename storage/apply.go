@@ -62,16 +62,12 @@ func (g *Group) Apply(entries []Command) ([]Result, error) {
 	next := applied
 	results, err := ap.run(&next, entries)
 	if err == nil {
-		err = ap.commit(applied.Index+1, next)
+		err = g.records.write(recordWritesOf(&ap.writes), func() error { return ap.commit(applied.Index+1, next) })
 	}
 	if err := errors.Join(err, ap.batch.Close()); err != nil {
 		return nil, fmt.Errorf("apply entries to group %d: %w", g.id, err)
 	}
 	g.grants.add(ap.granted)
-	g.db.records.invalidate(ap.accounts)
-	if ap.anyAccount {
-		g.db.records.invalidateAll()
-	}
 	g.applied.Store(&next)
 	return results, nil
 }
@@ -89,9 +85,6 @@ type applier struct {
 	changes tally  // of all entries
 	// granted are the grants of which a holder was written.
 	granted []uint64
-	// accounts are the hashes of the accounts that were written. If anyAccount is true, there may be others.
-	accounts   []uint64
-	anyAccount bool
 	// uncounted is true if a range with accounts was deleted: they were not counted.
 	uncounted bool
 }
@@ -258,9 +251,6 @@ func decodeBounds(v []byte, b *storagepb.ListBounds) error {
 }
 
 func (ap *applier) write(index uint64, b *Batch) error {
-	if !b.writtenAccounts(func(hash uint64) { ap.accounts = append(ap.accounts, hash) }) {
-		ap.anyAccount = true
-	}
 	for _, r := range b.DeleteRanges {
 		if bytes.Compare(r.Lo, r.Hi) < 0 {
 			ap.writes.deleteRange(r)

@@ -9,6 +9,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/grantd/grantd/internal/cache"
 )
 
 // DB is the store of a node. Its methods, and those of everything it returns, are safe
@@ -24,10 +26,12 @@ type DB struct {
 	watch   io.Closer // the disk watchdog
 	failer  failer
 	notes   *Journal
-	records recordCache
+	budget  *cache.Budget
+	decoded lastDecoded
 	syncs   syncPacer
 	latency latencyMeter
 	synced  atomic.Uint64 // see Metrics.Syncs
+	reads   atomic.Uint64 // see Metrics.RecordReads
 	purging atomic.Bool   // see Purge
 
 	mu     sync.Mutex
@@ -42,6 +46,8 @@ func (db *DB) Group(id uint16) *Group {
 	g := db.groups[id]
 	if g == nil {
 		g = &Group{db: db, id: id}
+		g.records.records = cache.New[uint64, cachedRecord](db.budget, cache.Accounts)
+		g.records.decoded = &db.decoded
 		db.groups[id] = g
 	}
 	return g

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/grantd/grantd/internal/cache"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -83,7 +84,7 @@ func TestEveryReaderSeesDeferredWrites(t *testing.T) {
 	for name, sees := range map[string]func(*Group) (bool, error){
 		"one account": stored,
 		"the cache": func(g *Group) (bool, error) {
-			a, err := g.SharedAccount(r)
+			a, _, err := g.CachedAccount(r)
 			return err == nil && a.Claim != nil, err
 		},
 		"a list": func(g *Group) (found bool, err error) {
@@ -103,11 +104,11 @@ func TestEveryReaderSeesDeferredWrites(t *testing.T) {
 		"the next start": func(*Group) (bool, error) { return true, nil },
 	} {
 		fs := vfs.NewMem()
-		db, err := Open("data", Options{FS: fs})
+		db, err := Open("data", Options{FS: fs, Budget: cache.NewBudget(cache.DefaultBytes)})
 		must(t, err)
 		g := db.Group(1)
 		patch(t, g, 1, account(r, t0))
-		_, err = g.SharedAccount(r)
+		_, _, err = g.CachedAccount(r)
 		must(t, err)
 		patch(t, g, 2, claimed(r))
 		before, err := sees(g)

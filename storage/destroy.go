@@ -39,12 +39,11 @@ func (g *Group) Destroy() error {
 		b.Set(stableKey(g.id, []byte(reachedName)), far.encode(), nil),
 	)
 	if err == nil {
-		err = b.Commit(pebble.Sync)
+		err = g.records.write(recordWrites{anyAccount: true}, func() error { return b.Commit(pebble.Sync) })
 	}
 	if err = errors.Join(err, b.Close()); err != nil {
 		return fmt.Errorf("destroy group %d: %w", g.id, err)
 	}
-	g.db.records.invalidateAll()
 	g.log.Store(nil)
 	g.applied.Store(nil)
 	g.counts.replace(tally{})

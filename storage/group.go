@@ -22,9 +22,10 @@ type Group struct {
 	log     atomic.Pointer[Log]
 	applied atomic.Pointer[Applied]
 
-	counts counts
-	index  accountIndex
-	grants grantSet
+	counts  counts
+	index   accountIndex
+	grants  grantSet
+	records recordCache
 
 	deferred deferredWrites
 }

@@ -41,11 +41,14 @@ func (g *Group) install(im *importer) error {
 		return err
 	}
 	span := pebble.KeyRange{Start: appliedKey(g.id), End: stateEnd(g.id)}
-	if _, err := g.db.pdb.IngestAndExcise(context.Background(), im.paths, nil, nil, span); err != nil {
+	err := g.records.write(recordWrites{anyAccount: true}, func() error {
+		_, err := g.db.pdb.IngestAndExcise(context.Background(), im.paths, nil, nil, span)
+		return err
+	})
+	if err != nil {
 		return err
 	}
 	g.index.invalidate()
-	g.db.records.invalidateAll()
 	g.applied.Store(&im.applied)
 	g.counts.replace(im.totals)
 	g.grants.forget()

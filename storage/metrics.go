@@ -9,6 +9,7 @@ type Metrics struct {
 	ReadAmplification   int    // files that a read may have to look at
 	WALBytesWritten     uint64 // to the write-ahead log
 	Syncs               uint64 // of the write-ahead log and the manifest
+	RecordReads         uint64 // of single accounts, without those that the record cache has answered
 }
 
 // Metrics returns the current figures.
@@ -22,5 +23,6 @@ func (db *DB) Metrics() Metrics {
 		ReadAmplification:   m.ReadAmp(),
 		WALBytesWritten:     m.WAL.BytesWritten,
 		Syncs:               db.synced.Load(),
+		RecordReads:         db.reads.Load(),
 	}
 }

@@ -33,7 +33,7 @@ func Open(dir string, o Options) (*DB, error) {
 	o = o.withDefaults()
 	f := failer{logger: o.Logger, fatal: o.Fatal, fs: o.FS, dir: dir, exit: newPendingExit()}
 	fsys, watch := o.fileSystem(f)
-	db := &DB{fs: fsys, dir: dir, reserve: NewDiskReserve(fsys, dir), watch: watch, failer: f, groups: map[uint16]*Group{}}
+	db := &DB{fs: fsys, dir: dir, reserve: NewDiskReserve(fsys, dir), watch: watch, failer: f, budget: o.Budget, groups: map[uint16]*Group{}}
 	db.latency.onSync = o.OnSync
 	if err := db.open(o); err != nil {
 		_ = watch.Close()

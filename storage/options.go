@@ -12,6 +12,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/bloom"
 	"github.com/cockroachdb/pebble/v2/sstable"
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/grantd/grantd/internal/cache"
 )
 
 // Defaults of Options. With them a million accounts take less than 300 MiB of
@@ -37,6 +39,8 @@ type Options struct {
 	// CacheBytes bounds the memory for blocks read from disk and for the tables of
 	// MemTableBytes, which take precedence; 0: DefaultCacheBytes.
 	CacheBytes int64
+	// Budget has the memory for [Group.CachedAccount]. If it is nil, no record is cached.
+	Budget *cache.Budget
 	// MemTableBytes is the size of one table in memory. There are up to four, usually
 	// one or two; 0: DefaultMemTableBytes.
 	MemTableBytes uint64
@@ -65,6 +69,9 @@ func (o Options) withDefaults() Options {
 	}
 	if o.CacheBytes == 0 {
 		o.CacheBytes = DefaultCacheBytes
+	}
+	if o.Budget == nil {
+		o.Budget = cache.NewBudget(0)
 	}
 	if o.MemTableBytes == 0 {
 		o.MemTableBytes = DefaultMemTableBytes

@@ -17,7 +17,7 @@ import (
 func OpenReadOnly(ctx context.Context, dir string, o Options) (*DB, error) {
 	o = o.withDefaults()
 	f := failer{logger: o.Logger, fatal: o.Fatal, fs: o.FS, dir: dir, readOnly: true}
-	db := &DB{fs: o.FS, dir: dir, watch: nopCloser{}, marks: nopCloser{}, failer: f, groups: map[uint16]*Group{}}
+	db := &DB{fs: o.FS, dir: dir, watch: nopCloser{}, marks: nopCloser{}, failer: f, budget: o.Budget, groups: map[uint16]*Group{}}
 	var err error
 	if db.lock, err = lockToRead(o.FS, dir); err != nil {
 		return nil, err

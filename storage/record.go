@@ -3,6 +3,7 @@ package storage
 import (
 	"fmt"
 	"strings"
+	"sync"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -20,16 +21,23 @@ const accountFields = 89
 // and revoke only the kinds that they know, so they leave the account alone. They hand out its token.
 const observedKind = "observed:"
 
+// emptyRecords saves each read of a token the allocation of a kilobyte.
+var emptyRecords = sync.Pool{New: func() any { return new(storagepb.AccountRecord) }}
+
 // decodeAccount reads a record. Empty lists and byte strings come back as nil,
 // times in UTC.
 func decodeAccount(ref model.Ref, v []byte) (model.Account, error) {
-	var p storagepb.AccountRecord
-	if err := proto.Unmarshal(v, &p); err != nil {
+	p := emptyRecords.Get().(*storagepb.AccountRecord)
+	defer func() {
+		p.Reset()
+		emptyRecords.Put(p)
+	}()
+	if err := (proto.UnmarshalOptions{Merge: true}).Unmarshal(v, p); err != nil {
 		return model.Account{}, damaged(fmt.Sprintf("record of account %s", ref), err)
 	}
 	kind, observed := strings.CutPrefix(p.Kind, observedKind)
 	// A version that does not know the field may have replaced the credential.
-	if !proto.Equal(p.CredentialExpiresAt, p.ExpiresAt) && !proto.Equal(p.CredentialExpiresAt, p.RefreshExpiresAt) {
+	if at := p.CredentialExpiresAt; at != nil && !proto.Equal(at, p.ExpiresAt) && !proto.Equal(at, p.RefreshExpiresAt) {
 		p.CredentialExpiresAt = nil
 	}
 	a := model.Account{
@@ -101,7 +109,7 @@ func decodeAccount(ref model.Ref, v []byte) (model.Account, error) {
 	for outcome, n := range p.OtherGrants {
 		a.OtherGrants.Add(model.OtherOutcome(outcome), int(n))
 	}
-	a.DecodeRefusal(storedRefusal(&p))
+	a.DecodeRefusal(storedRefusal(p))
 	if p.CarriedFromGeneration > 0 && p.CarriedToGeneration == p.Generation {
 		a.Credential.Carried = &model.CarriedToken{Generation: p.CarriedFromGeneration, IssuedAt: moment(p.CarriedIssuedAt)}
 	}
@@ -112,7 +120,7 @@ func decodeAccount(ref model.Ref, v []byte) (model.Account, error) {
 	a.Schedule.Resting = restsWithThisToken && a.State == model.StateActive && !observed
 	a.Schedule.GrantCheck = model.GrantCheck{At: moment(p.GrantCheckAt), Generation: p.GrantCheckGeneration, Begun: p.GrantCheckBegun, Replaced: p.GrantCheckReplaced}
 	a.Calls = decodeCalls(p.Calls, a.State)
-	a.Usability = decodeUsability(&p)
+	a.Usability = decodeUsability(p)
 	a.Handover.DropOutdatedProgress()
 	return a, nil
 }

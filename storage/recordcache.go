@@ -1,120 +1,134 @@
 package storage
 
 import (
-	"strings"
+	"bytes"
+	"hash/maphash"
+	"sync"
 	"sync/atomic"
-	"unsafe"
 
+	"github.com/grantd/grantd/internal/cache"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/ownstack"
 )
 
-// Bounds of the record cache of a store.
-const (
-	recordSlots    = 1 << 15
-	maxCachedBytes = 32 << 20
-)
-
-// recordCache has decoded records of the accounts that were read lately, of all groups. Finding a record in
-// Pebble and decoding it takes several times as long as unsealing its token.
-//
-// Each account has one slot, which it shares with others. Readers take no lock. Instead, a slot's version is
-// raised after each write of one of its accounts, and a record counts only while the slot has the version that
-// it had before the record was read from Pebble. The zero value is ready, and takes no memory until it is used.
+// recordCache has the records of a group's accounts in memory. It never returns a record that is older than what
+// any other read of the group has shown; "The record cache" in DESIGN.md says why.
 type recordCache struct {
-	slots atomic.Pointer[[recordSlots]recordSlot]
-	bytes atomic.Int64
-	// evicted counts the slots that were emptied to make room. They take turns.
-	evicted atomic.Uint64
+	records *cache.Cache[uint64, cachedRecord] // by [AccountHash]
+	decoded *lastDecoded                       // of all groups
+	// underWay has the writes that Pebble may already show, and the cache not yet. It is nil between writes.
+	underWay atomic.Pointer[recordWrites]
+
+	mu       sync.Mutex    // held for each change of the records
+	finished atomic.Uint64 // counts the writes
 }
 
-type recordSlot struct {
-	version atomic.Uint64
-	record  atomic.Pointer[cachedRecord]
-}
-
-type cachedRecord struct {
-	account model.Account
-	group   uint16
-	version uint64
-	stored  int // the length of the record in Pebble
-}
-
-// size returns about how much memory a record takes. It is 0 for nil.
-func (r *cachedRecord) size() int64 {
-	if r == nil {
-		return 0
+// CachedAccount is like [Group.Account] for reads that need no refresh token: the record has
+// [model.OmittedSecret] in its place. Other callers get the same record, so it must not be changed. hit is false if
+// Pebble had to be read.
+func (g *Group) CachedAccount(ref model.Ref) (a *model.Account, hit bool, err error) {
+	c := &g.records
+	writesBefore := c.finished.Load()
+	key := appendAccountKey(make([]byte, 0, keyRoom), ref)
+	hash := maphash.Bytes(hashSeed, key)
+	r, hit := c.get(hash, key)
+	if !hit {
+		if r, err = g.loadRecord(ref); err != nil {
+			return nil, false, err
+		}
+		c.unlessWrittenSince(writesBefore, func() { c.records.Put(hash, r, cap(r.data)) })
 	}
-	return int64(unsafe.Sizeof(*r)) + int64(r.stored)
+
+	slot := c.decoded.slot(hash)
+	if d := slot.Load(); d != nil && d.from == &r.data[0] {
+		return &d.account, hit, nil
+	}
+	d, err := r.decode()
+	if err != nil {
+		return nil, hit, err
+	}
+	if len(r.data) <= maxDecodedBytes {
+		c.unlessWrittenSince(writesBefore, func() { slot.Store(d) })
+	}
+	return &d.account, hit, nil
 }
 
-// SharedAccount is like [Group.Account], but answers from memory if the account was read lately and has not
-// been written since. The record is at least as new as [Group.Applied] was before the call. Other callers get
-// the same record, so it must not be changed.
-func (g *Group) SharedAccount(ref model.Ref) (*model.Account, error) {
-	cache := &g.db.records
-	slot := cache.slot(AccountHash(ref))
-	version := slot.version.Load()
-	if r := slot.record.Load(); r != nil && r.version == version && r.group == g.id && r.account.Ref == ref {
-		return &r.account, nil
+func (c *recordCache) get(hash uint64, key []byte) (cachedRecord, bool) {
+	if w := c.underWay.Load(); w != nil && w.concerns(key) {
+		return cachedRecord{}, false
 	}
-	r := &cachedRecord{group: g.id, version: version}
-	decode := func(v []byte, _ uint64) (err error) {
-		r.stored = len(v)
-		// The names that callers pass are often parts of a request, which the cache must not keep alive.
-		r.account, err = decodeAccount(model.Ref{Tenant: strings.Clone(ref.Tenant), ID: strings.Clone(ref.ID)}, v)
+	r, found := c.records.Get(hash)
+	return r, found && bytes.Equal(r.key(), key)
+}
+
+func (g *Group) loadRecord(ref model.Ref) (r cachedRecord, err error) {
+	err = ownstack.Run(func() error {
+		return g.viewAccount(ref, func(stored []byte, _ uint64) error {
+			r = newCachedRecord(accountKey(ref), stored)
+			return nil
+		})
+	})
+	return r, err
+}
+
+// unlessWrittenSince calls keep, unless what a reader has found may have been replaced or deleted meanwhile.
+func (c *recordCache) unlessWrittenSince(finished uint64, keep func()) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.finished.Load() == finished {
+		keep()
+	}
+}
+
+// write calls commit, which makes the writes in Pebble, and then makes them in the cache. Only one call may run at
+// a time.
+func (c *recordCache) write(w recordWrites, commit func() error) error {
+	if len(w.records) == 0 && !w.anyAccount {
+		return commit()
+	}
+	c.underWay.Store(&w)
+	defer c.underWay.Store(nil)
+	err := commit()
+
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.finished.Add(1)
+	if err != nil || w.anyAccount {
+		c.records.Clear()
+		c.decoded.clear()
 		return err
 	}
-	if err := ownstack.Run(func() error { return g.viewAccount(ref, decode) }); err != nil {
-		return nil, err
-	}
-	cache.replace(slot, r)
-	cache.evict()
-	return &r.account, nil
-}
-
-// evict removes records until the cache is within its bound.
-func (c *recordCache) evict() {
-	for range recordSlots {
-		if c.bytes.Load() <= maxCachedBytes {
-			return
+	for key, stored := range w.records {
+		hash := maphash.String(hashSeed, key)
+		c.decoded.slot(hash).Store(nil)
+		if stored == nil {
+			c.records.Delete(hash)
+			continue
 		}
-		c.replace(c.slot(c.evicted.Add(1)), nil)
+		r := newCachedRecord([]byte(key), stored[revLen:])
+		c.records.Offer(hash, r, cap(r.data))
 	}
+	return nil
 }
 
-// slot returns the slot of the account with an [AccountHash].
-func (c *recordCache) slot(hash uint64) *recordSlot {
-	if c.slots.Load() == nil {
-		c.slots.CompareAndSwap(nil, new([recordSlots]recordSlot))
-	}
-	return &c.slots.Load()[hash%recordSlots]
+// recordWrites are the changes of accounts in one write to Pebble.
+type recordWrites struct {
+	records    map[string][]byte // by key, as in [write.stored]
+	anyAccount bool              // further records may change
 }
 
-func (c *recordCache) replace(slot *recordSlot, r *cachedRecord) {
-	c.bytes.Add(r.size() - slot.record.Swap(r).size())
-}
-
-// invalidate must be called after accounts were written, and before the applied index shows that.
-func (c *recordCache) invalidate(hashes []uint64) {
-	if c.slots.Load() == nil {
-		return
-	}
-	for _, hash := range hashes {
-		c.clear(c.slot(hash))
-	}
-}
-
-// invalidateAll is invalidate for writes that may concern any account.
-func (c *recordCache) invalidateAll() {
-	if slots := c.slots.Load(); slots != nil {
-		for i := range slots {
-			c.clear(&slots[i])
+// recordWritesOf returns the changes of accounts in a set of writes.
+func recordWritesOf(s *writeSet) recordWrites {
+	w := recordWrites{records: make(map[string][]byte), anyAccount: coverAccounts(s.ranges)}
+	for key, written := range s.keys {
+		if isAccount([]byte(key)) {
+			w.records[key] = written.stored
 		}
 	}
+	return w
 }
 
-func (c *recordCache) clear(slot *recordSlot) {
-	slot.version.Add(1)
-	c.replace(slot, nil)
+func (w *recordWrites) concerns(key []byte) bool {
+	_, isWritten := w.records[string(key)]
+	return isWritten || w.anyAccount
 }

@@ -3,6 +3,7 @@ package storage
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"math/rand/v2"
 	"reflect"
 	"runtime"
@@ -10,6 +11,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/grantd/grantd/internal/cache"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -23,13 +25,35 @@ func rewrite(t testing.TB, g *Group, index uint64, after model.Account) {
 	change(t, g, index, c)
 }
 
-// TestSharedAccountFollowsEveryKindOfWrite compares the cache with Pebble after each step of a random life of
+// withEachBudget runs a test with a cache that holds nothing, about one record, a few, and all.
+func withEachBudget(t *testing.T, test func(*testing.T, *DB)) {
+	for _, bytes := range []int64{0, 1500, 5000, cache.DefaultBytes} {
+		t.Run(fmt.Sprint(bytes), func(t *testing.T) { test(t, openCached(t, bytes)) })
+	}
+}
+
+func openCached(t testing.TB, bytes int64) *DB {
+	db := openMem(t)
+	db.budget = cache.NewBudget(bytes)
+	return db
+}
+
+// TestCachedAccountFollowsEveryKindOfWrite compares the cache with Pebble after each step of a random life of
 // two groups, which have accounts of the same names.
-func TestSharedAccountFollowsEveryKindOfWrite(t *testing.T) {
+func TestCachedAccountFollowsEveryKindOfWrite(t *testing.T) {
+	withEachBudget(t, followEveryKindOfWrite)
+}
+
+func followEveryKindOfWrite(t *testing.T, db *DB) {
 	const accounts = 8
-	db, rng := openMem(t), rand.New(rand.NewPCG(1, 2))
+	rng := rand.New(rand.NewPCG(1, 2))
 	groups := []*Group{db.Group(1), db.Group(2)}
 	var snapshot bytes.Buffer
+	type groupAccount struct {
+		group   *Group
+		account int
+	}
+	lastOf := map[groupAccount]*decodedRecord{}
 	for step := range uint64(600) {
 		g, r, index := groups[rng.IntN(len(groups))], ref(rng.IntN(accounts)), step+1
 		switch kind := rng.IntN(20); {
@@ -45,7 +69,14 @@ func TestSharedAccountFollowsEveryKindOfWrite(t *testing.T) {
 		default:
 			a := account(r, t0)
 			a.Credential.Generation = index
-			rewrite(t, g, index, a)
+			a.Credential.AccessToken = bytes.Repeat([]byte{byte(step)}, rng.IntN(3))
+			a.Credential.RefreshToken = bytes.Repeat([]byte{byte(step)}, rng.IntN(3))
+			if kind%2 == 0 {
+				rewrite(t, g, index, a)
+			} else {
+				a.Claim = claimed(r).Claim
+				patch(t, g, index, a)
+			}
 			if snapshot.Len() == 0 {
 				_, err := g.Export(&snapshot)
 				must(t, err)
@@ -53,7 +84,15 @@ func TestSharedAccountFollowsEveryKindOfWrite(t *testing.T) {
 		}
 		for i := range accounts {
 			want, _, wantErr := g.Account(ref(i))
-			got, err := g.SharedAccount(ref(i))
+			if want.Credential.RefreshToken != nil {
+				want.Credential.RefreshToken = model.Sealed(model.OmittedSecret)
+			}
+			got, _, err := g.CachedAccount(ref(i))
+			if d := db.decoded.slot(AccountHash(ref(i))).Load(); wantErr != nil && d != nil && d == lastOf[groupAccount{g, i}] {
+				t.Fatalf("after step %d, the deleted %s is still in memory", step, ref(i))
+			} else if wantErr == nil {
+				lastOf[groupAccount{g, i}] = d
+			}
 			if !errors.Is(err, wantErr) || err == nil && !reflect.DeepEqual(*got, want) {
 				t.Fatalf("after step %d, %s is %+v, %v; want %+v, %v", step, ref(i), got, err, want, wantErr)
 			}
@@ -61,21 +100,14 @@ func TestSharedAccountFollowsEveryKindOfWrite(t *testing.T) {
 	}
 }
 
-func TestSharedAccountIsDecodedOnce(t *testing.T) {
-	g := openMem(t).Group(1)
-	rewrite(t, g, 1, account(ref(0), t0))
-	first, err := g.SharedAccount(ref(0))
-	must(t, err)
-	apply(t, g, 2, Batch{Puts: []Put{put("other", "value")}})
-	if again, err := g.SharedAccount(ref(0)); again != first || err != nil {
-		t.Errorf("the record was read again after a write of something else: %v", err)
-	}
+// Read leases and I10 rely on this. A reader that has found the old record in Pebble must not leave it in the cache
+// after a write, and the cache must not show it after Pebble has shown the new one.
+func TestCachedAccountIsNeverBehindAnotherRead(t *testing.T) {
+	withEachBudget(t, readBesideWrites)
 }
 
-// TestSharedAccountIsNeverBehindTheAppliedIndex is what read leases rely on. A reader that has found the old
-// record in Pebble must not leave it in the cache after a write.
-func TestSharedAccountIsNeverBehindTheAppliedIndex(t *testing.T) {
-	g := openMem(t).Group(1)
+func readBesideWrites(t *testing.T, db *DB) {
+	g := db.Group(1)
 	a := account(ref(0), t0)
 	a.Credential.Generation = 1
 	rewrite(t, g, 1, a)
@@ -83,12 +115,16 @@ func TestSharedAccountIsNeverBehindTheAppliedIndex(t *testing.T) {
 	var readers sync.WaitGroup
 	defer readers.Wait()
 	defer done.Store(true)
-	for range 3 {
+	for reader := range 3 {
 		readers.Go(func() {
 			for !done.Load() {
+				if reader == 0 {
+					g.records.records.Clear() // as an eviction does
+				}
 				applied, appliedErr := g.Applied()
-				got, err := g.SharedAccount(a.Ref)
-				if err = errors.Join(appliedErr, err); err != nil || got.Credential.Generation < applied.Index {
+				stored, _, storedErr := g.Account(a.Ref)
+				got, _, err := g.CachedAccount(a.Ref)
+				if err = errors.Join(appliedErr, storedErr, err); err != nil || got.Credential.Generation < max(applied.Index, stored.Credential.Generation) {
 					t.Errorf("after entry %d, the record is %+v, %v", applied.Index, got, err)
 					return
 				}
@@ -102,28 +138,46 @@ func TestSharedAccountIsNeverBehindTheAppliedIndex(t *testing.T) {
 	}
 }
 
-func TestRecordCacheKeepsItsBound(t *testing.T) {
-	const tokenBytes = 256 << 10
-	db := openMem(t)
-	g := db.Group(1)
-	for i := range maxCachedBytes/tokenBytes + 20 {
-		a := account(ref(i), t0)
-		a.Credential.AccessToken = make([]byte, tokenBytes)
-		rewrite(t, g, uint64(i+1), a)
-		if got, err := g.SharedAccount(a.Ref); err != nil || len(got.Credential.AccessToken) != tokenBytes {
-			t.Fatalf("account %d cannot be read: %v", i, err)
+func TestOnlyWrittenAccountsBypassTheCacheDuringAWrite(t *testing.T) {
+	g := openCached(t, cache.DefaultBytes).Group(1)
+	rewrite(t, g, 1, account(ref(0), t0))
+	rewrite(t, g, 2, account(ref(1), t0))
+	must(t, g.records.write(recordWrites{records: map[string][]byte{string(accountKey(ref(0))): nil}}, func() error {
+		for i, want := range []bool{false, true} {
+			if _, hit, err := g.CachedAccount(ref(i)); hit != want || err != nil {
+				t.Errorf("account %d: hit is %v, %v", i, hit, err)
+			}
 		}
+		return nil
+	}))
+}
+
+// The manual's sizing relies on the bytes of a cached account.
+func TestCacheHoldsOneOfTheTwoTokens(t *testing.T) {
+	db := openCached(t, cache.DefaultBytes)
+	rewrite(t, db.Group(1), 1, withLongTokens())
+	if used := db.budget.Used(); used < 2000 || used > 2700 {
+		t.Errorf("the account takes %d bytes", used)
 	}
-	if n := db.records.bytes.Load(); n > maxCachedBytes || n < maxCachedBytes/2 {
-		t.Errorf("the cache holds %d bytes, with a bound of %d", n, maxCachedBytes)
+	must(t, db.Group(1).Destroy())
+	if used := db.budget.Used(); used != 0 {
+		t.Errorf("the cache still holds %d bytes of a destroyed group", used)
 	}
-	last := ref(maxCachedBytes/tokenBytes + 19)
-	g.SharedAccount(last) // Its first read may have found its own slot next in turn.
-	if r := db.records.slot(AccountHash(last)).record.Load(); r == nil || r.account.Ref != last {
-		t.Error("a full cache takes no further record")
-	}
-	must(t, g.Destroy())
-	if n := db.records.bytes.Load(); n != 0 {
-		t.Errorf("the cache still holds %d bytes of a destroyed group", n)
+}
+
+func withLongTokens() model.Account {
+	a := account(ref(0), t0)
+	a.Credential.AccessToken = make([]byte, 2000)
+	a.Credential.RefreshToken = make([]byte, 2000)
+	return a
+}
+
+func BenchmarkCachedAccount(b *testing.B) {
+	g, a := openCached(b, cache.DefaultBytes).Group(1), withLongTokens()
+	rewrite(b, g, 1, a)
+	for b.Loop() {
+		if _, hit, err := g.CachedAccount(a.Ref); !hit || err != nil {
+			b.Fatal(hit, err)
+		}
 	}
 }

@@ -3,6 +3,7 @@ package storage
 import (
 	"bytes"
 	"hash/maphash"
+	"slices"
 
 	"github.com/grantd/grantd/internal/model"
 )
@@ -23,15 +24,8 @@ type WriteScanner struct{ parts Batch }
 // false if the batch may write other records too, because it deletes a range or cannot be read.
 func (s *WriteScanner) Scan(batch []byte, fn func(hash uint64)) (complete bool) {
 	b := &s.parts
-	return b.decode(batch) == nil && b.writtenAccounts(fn)
-}
-
-// writtenAccounts is [WriteScanner.Scan] for a batch that has been decoded.
-func (b *Batch) writtenAccounts(fn func(hash uint64)) (complete bool) {
-	for _, r := range b.DeleteRanges {
-		if bytes.Compare(r.Lo, []byte{tagAccount + 1}) < 0 && bytes.Compare(r.Hi, []byte{tagAccount}) > 0 {
-			return false
-		}
+	if b.decode(batch) != nil || coverAccounts(b.DeleteRanges) {
+		return false
 	}
 	for _, key := range b.Deletes {
 		if isAccount(key) {
@@ -44,4 +38,11 @@ func (b *Batch) writtenAccounts(fn func(hash uint64)) (complete bool) {
 		}
 	}
 	return true
+}
+
+// coverAccounts reports whether one of the ranges can contain the record of an account.
+func coverAccounts(ranges []KeyRange) bool {
+	return slices.ContainsFunc(ranges, func(r KeyRange) bool {
+		return bytes.Compare(r.Lo, []byte{tagAccount + 1}) < 0 && bytes.Compare(r.Hi, []byte{tagAccount}) > 0
+	})
 }

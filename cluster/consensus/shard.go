@@ -76,14 +76,13 @@ func (s *Shard) Load(ref model.Ref) (model.Account, uint64, error) {
 	return g.state.Account(ref)
 }
 
-// LoadShared is like Load, but faster for accounts that are read often. The record must not be changed; see
-// [storage.Group.SharedAccount].
-func (s *Shard) LoadShared(ref model.Ref) (*model.Account, error) {
+// LoadCached returns an account's record without its refresh token; see [storage.Group.CachedAccount].
+func (s *Shard) LoadCached(ref model.Ref) (a *model.Account, hit bool, err error) {
 	g, err := s.h.open(s.id)
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
-	return g.state.SharedAccount(ref)
+	return g.state.CachedAccount(ref)
 }
 
 // Commit writes a change of one account and returns the record's new revision. Errors

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -14,6 +15,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/audit/signature"
+	"github.com/grantd/grantd/internal/cache"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -157,7 +159,7 @@ func TestAppendingRarelyLooksForOldRecords(t *testing.T) {
 
 // TestRepetitionsAreLeftOut checks which takings of a token are recorded.
 func TestRepetitionsAreLeftOut(t *testing.T) {
-	var r recent
+	r := recentReads{memory: cache.NewBudget(0).Share(cache.AuditedReads)}
 	at := time.Date(2026, 1, 2, 12, 0, 0, 0, time.UTC)
 	first := Entry{At: at, Request: "GET /t", Tenant: "acme", Account: "a", Generation: 1, Key: "k1", From: "10.0.0.1"}
 	for _, c := range []struct {
@@ -168,21 +170,52 @@ func TestRepetitionsAreLeftOut(t *testing.T) {
 		{"the first", func(*Entry) {}, true},
 		{"again", func(e *Entry) { e.At = at.Add(time.Minute); e.RequestID = "other" }, false},
 		{"the next credential", func(e *Entry) { e.Generation = 2 }, true},
+		{"the first, by a slow request", func(*Entry) {}, false},
+		{"the next credential again", func(e *Entry) { e.Generation = 2 }, false},
+		{"a narrow token", func(e *Entry) { e.Narrowing, e.Generation = "n", 3 }, true},
+		{"a second narrow token", func(e *Entry) { e.Narrowing, e.Generation = "n", 4 }, true},
+		{"a third narrow token", func(e *Entry) { e.Narrowing, e.Generation = "n", 5 }, true},
+		{"the first narrow token", func(e *Entry) { e.Narrowing, e.Generation = "n", 3 }, false},
 		{"another key", func(e *Entry) { e.Key = "k2" }, true},
 		{"another address", func(e *Entry) { e.From = "10.0.0.2" }, true},
 		{"another account", func(e *Entry) { e.Account = "b" }, true},
 		{"another way", func(e *Entry) { e.Request = "ANY /p" }, true},
 		{"the next day", func(e *Entry) { e.At = at.AddDate(0, 0, 1) }, true},
+		{"a slow request of the day before", func(e *Entry) { e.Key = "k3" }, true},
+		{"the next day again", func(e *Entry) { e.At = at.AddDate(0, 0, 1) }, false},
 	} {
 		e := first
 		c.change(&e)
-		if got := r.add(sumOf(&e)); got != c.want {
+		if got := r.add(&e); got != c.want {
 			t.Errorf("%s: recorded %v", c.what, got)
 		}
 	}
-	r.remove(sumOf(&first))
-	if !r.add(sumOf(&first)) {
+	r.add(&first)
+	r.remove(&first)
+	if !r.add(&first) {
 		t.Error("what was lost is not recorded again")
+	}
+}
+
+func TestRepetitionsInAFleet(t *testing.T) {
+	const accounts, callers = 100_000, 3
+	newReads := func(r *recentReads, generation uint64) (n int) {
+		for i := range accounts * callers {
+			if r.add(&Entry{Account: strconv.Itoa(i / callers), KeyVersion: i % callers, Generation: generation}) {
+				n++
+			}
+		}
+		return n
+	}
+	usual := &recentReads{memory: cache.NewBudget(cache.DefaultBytes).Share(cache.AuditedReads)}
+	small := &recentReads{memory: cache.NewBudget(0).Share(cache.AuditedReads)}
+	for generation := range uint64(2) {
+		if first, again := newReads(usual, generation), newReads(usual, generation); first != accounts*callers || again != 0 {
+			t.Errorf("%d first reads and %d repetitions are recorded", first, again)
+		}
+		if first := newReads(small, generation); first != accounts*callers || len(small.pairs) != minPairs {
+			t.Errorf("with little memory, %d first reads are recorded, and %d remembered", first, len(small.pairs))
+		}
 	}
 }
 

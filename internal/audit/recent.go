@@ -2,59 +2,97 @@ package audit
 
 import (
 	"hash/maphash"
-	"sync/atomic"
+	"slices"
+	"sync"
+
+	"github.com/grantd/grantd/internal/cache"
 )
 
-// recent remembers what was added lately, in constant memory and without a lock. It forgets some
-// of it when much is added, and never claims to have seen what is new.
-type recent struct {
-	buckets [recentBuckets]bucket
+// recentReads remembers which tokens each caller has got today. It has one entry for each pair of a caller and an
+// account, so refreshes do not make it grow. When its memory is full, it forgets random pairs, whose next reads are
+// then recorded again. It holds hashes, and no names.
+type recentReads struct {
+	memory cache.Share
+
+	mu    sync.Mutex
+	day   int64
+	pairs map[uint64]lastGenerations
 }
 
-const (
-	recentBuckets = 1 << 15
-	bucketSize    = 8 // one line of a processor's cache
-)
+// lastGenerations has the low bits of the last two generations that a caller has got. Requests that overlap a refresh
+// can report the old generation after the new one.
+type lastGenerations [2]uint32
 
-type bucket [bucketSize]atomic.Uint64
+const (
+	// pairBytes is the average memory of a pair in the map.
+	pairBytes = 32
+	// minPairs are remembered however small the budget is, because a needless entry stays on the disk for long.
+	minPairs = 1 << 18
+)
 
 var seed = maphash.MakeSeed()
 
-// sumOf returns a hash of who took which credential, and of the day. It is never 0.
-func sumOf(e *Entry) uint64 {
-	const day = 24 * 60 * 60
-	return 1 | maphash.Comparable(seed, struct {
+func dayOf(e *Entry) int64 { return e.At.Unix() / (24 * 60 * 60) }
+
+// pairOf returns a hash of the caller, the account and the day.
+func pairOf(e *Entry) uint64 {
+	var generation uint64
+	if e.Narrowing != "" { // Many narrow tokens with the same description can be valid at once.
+		generation = e.Generation
+	}
+	return maphash.Comparable(seed, struct {
 		request, tenant, account, user, key, subject, from, narrowing string
 		generation                                                    uint64
 		day                                                           int64
 		keyVersion                                                    int
-	}{e.Request, e.Tenant, e.Account, e.User, e.Key, e.Subject, e.From, e.Narrowing, e.Generation, e.At.Unix() / day, e.KeyVersion})
+	}{e.Request, e.Tenant, e.Account, e.User, e.Key, e.Subject, e.From, e.Narrowing, generation, dayOf(e), e.KeyVersion})
 }
 
-// add adds a sum, and reports whether it is new.
-func (r *recent) add(sum uint64) bool {
-	b := &r.buckets[sum>>1%recentBuckets]
-	for i := range b {
-		switch b[i].Load() {
-		case sum:
-			return false
-		case 0:
-			if b[i].CompareAndSwap(0, sum) {
-				return true
-			}
-			if b[i].Load() == sum {
-				return false
-			}
-		}
+// add remembers a read, and reports whether it is new.
+func (r *recentReads) add(e *Entry) (isNew bool) {
+	pair, generation := pairOf(e), uint32(e.Generation)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.beginDay(dayOf(e))
+	last, isKnown := r.pairs[pair]
+	switch {
+	case !isKnown:
+		r.makeRoom()
+		r.pairs[pair] = lastGenerations{generation, generation}
+		r.memory.SetBytes(int64(len(r.pairs)) * pairBytes)
+	case slices.Contains(last[:], generation):
+		r.memory.CountHit()
+		return false
+	default:
+		r.pairs[pair] = lastGenerations{generation, last[0]}
 	}
-	b[sum>>32%bucketSize].Store(sum)
+	r.memory.CountMiss()
 	return true
 }
 
-// remove forgets a sum.
-func (r *recent) remove(sum uint64) {
-	b := &r.buckets[sum>>1%recentBuckets]
-	for i := range b {
-		b[i].CompareAndSwap(sum, 0)
+// beginDay forgets the reads of other days. A read of yesterday can arrive after one of today, and begins no day.
+func (r *recentReads) beginDay(day int64) {
+	isCurrent := day == r.day || day == r.day-1
+	if r.pairs == nil || !isCurrent {
+		r.day = day
+		r.pairs = make(map[uint64]lastGenerations)
 	}
+}
+
+func (r *recentReads) makeRoom() {
+	if len(r.pairs) < minPairs || int64(len(r.pairs))*pairBytes < r.memory.Limit() {
+		return
+	}
+	for pair := range r.pairs { // in random order
+		delete(r.pairs, pair)
+		r.memory.CountEviction()
+		return
+	}
+}
+
+// remove forgets a read.
+func (r *recentReads) remove(e *Entry) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	delete(r.pairs, pairOf(e))
 }

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/grantd/grantd/internal/cache"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/retry"
 )
@@ -47,6 +48,8 @@ type RecorderConfig struct {
 	// Append has the owner of a group append a parcel to the group's log. It is called once at a
 	// time for each group, until it succeeds.
 	Append func(ctx context.Context, group uint16, p Parcel) error
+	// Budget has the memory in which repeated reads are recognised. It may be nil.
+	Budget *cache.Budget
 	Logger *slog.Logger
 }
 
@@ -54,7 +57,7 @@ type RecorderConfig struct {
 // called concurrently.
 type Recorder struct {
 	cfg     RecorderConfig
-	taken   recent
+	taken   recentReads
 	pending atomic.Int64 // entries that wait
 	untold  atomic.Int64 // lost since the last entry that says so
 	lost    atomic.Int64
@@ -79,7 +82,9 @@ type queue struct {
 // NewRecorder returns a Recorder. It must be stopped.
 func NewRecorder(c RecorderConfig) *Recorder {
 	ctx, cancel := context.WithCancel(context.Background())
-	return &Recorder{cfg: c, queues: make(map[uint16]*queue), closing: make(chan struct{}), ctx: ctx, cancel: cancel}
+	r := &Recorder{cfg: c, queues: make(map[uint16]*queue), closing: make(chan struct{}), ctx: ctx, cancel: cancel}
+	r.taken.memory = c.Budget.OrDefault().Share(cache.AuditedReads)
+	return r
 }
 
 // Stats are counts since the start.
@@ -99,8 +104,8 @@ func (r *Recorder) Took(e Entry) {
 	if r == nil {
 		return
 	}
-	if sum := sumOf(&e); r.taken.add(sum) && !r.record(e) {
-		r.taken.remove(sum) // what was lost is recorded when it happens again
+	if r.taken.add(&e) && !r.record(e) {
+		r.taken.remove(&e) // what was lost is recorded when it happens again
 	}
 }
 

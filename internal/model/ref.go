@@ -97,3 +97,8 @@ func ParseRef(s string) (Ref, error) {
 	r := Ref{tenant, id}
 	return r, r.Validate()
 }
+
+// Clone returns a copy that shares no memory with r. A cache needs one, because names are often parts of a request.
+func (r Ref) Clone() Ref {
+	return Ref{Tenant: strings.Clone(r.Tenant), ID: strings.Clone(r.ID)}
+}

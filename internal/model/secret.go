@@ -72,6 +72,9 @@ func (Secret) LogValue() slog.Value { return slog.StringValue(Redacted) }
 // under which it was sealed.
 type Sealed []byte
 
+// OmittedSecret stands for a [Sealed] that exists, but was left out of a record. It never opens.
+const OmittedSecret = "omitted"
+
 // Key returns the id of the key that has sealed the value. It precedes the ciphertext, as
 // Tink writes it. ok is false for anything that does not have the form of a sealed value.
 func (s Sealed) Key() (id uint32, ok bool) {

@@ -37,7 +37,7 @@ func (core *Core) startAudit(keep time.Duration) {
 		return
 	}
 	core.Audit = audit.NewRecorder(audit.RecorderConfig{
-		Node: core.name, Boot: core.boot, GroupOf: core.groupOf, Append: core.appendAudit, Logger: core.log,
+		Node: core.name, Boot: core.boot, GroupOf: core.groupOf, Append: core.appendAudit, Budget: core.Caches, Logger: core.log,
 	})
 }
 
@@ -103,23 +103,17 @@ func (core *Core) appendOwnAudit(ctx context.Context, group uint16, p audit.Parc
 	state := g.State()
 	p.Entries = slices.Clone(p.Entries) // the sender may send them again
 	for i := range p.Entries {
-		if e := &p.Entries[i]; e.Account != "" {
-			a := core.auditedAccount(state, e.Ref())
+		e := &p.Entries[i]
+		if e.Account == "" {
+			continue
+		}
+		if a, _, err := state.CachedAccount(e.Ref()); err == nil { // It may have been deleted meanwhile.
 			e.AccountName, e.User = a.DisplayName, cmp.Or(a.User, e.User)
 		}
 	}
 	return none, core.auditBatcher.Append(ctx, group, p, func(parcels []audit.Parcel) error {
 		return core.auditLog.Append(ctx, auditStore{state, g}, parcels...)
 	})
-}
-
-// auditedAccount returns the account that an entry is about. One that was deleted meanwhile is empty.
-func (core *Core) auditedAccount(state *storage.Group, ref model.Ref) *model.Account {
-	if published := core.Actors.Published(ref); published != nil {
-		return published
-	}
-	stored, _, _ := state.Account(ref)
-	return &stored
 }
 
 // pruneAudit removes old records from the logs of the groups that this node owns, until ctx ends.

@@ -13,7 +13,7 @@ type leasedReads struct{ core *Core }
 
 func (l leasedReads) record(shard int, ref model.Ref) (rec *model.Account, ok bool) {
 	var err error
-	current := l.core.Member.ReadLeased(uint16(shard), ref, func() { rec, err = l.core.host.Store(uint16(shard)).LoadShared(ref) })
+	current := l.core.Member.ReadLeased(uint16(shard), ref, func() { rec, _, err = l.core.host.Store(uint16(shard)).LoadCached(ref) })
 	return rec, current && err == nil
 }
 
@@ -28,7 +28,7 @@ func (l leasedReads) Token(ctx context.Context, shard int, ref model.Ref, minTTL
 
 // SeemsExpired implements route.Leased.
 func (l leasedReads) SeemsExpired(shard int, ref model.Ref, minTTL time.Duration) bool {
-	rec, err := l.core.host.Store(uint16(shard)).LoadShared(ref)
+	rec, _, err := l.core.host.Store(uint16(shard)).LoadCached(ref)
 	return err == nil && rec.State == model.StateActive && !l.core.Actors.CanServe(rec, minTTL, l.core.Member.Now())
 }
 

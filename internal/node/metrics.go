@@ -13,7 +13,7 @@ func (n *Node) collectors() []prometheus.Collector {
 	all := append(core.integrationMetrics(), core.findings,
 		metrics.Actors(core.Actors.Counters(), core.Actors.OpenCircuits), metrics.Store(core.db), metrics.Shards(core.host), metrics.Feed(core.Feed.Counters()),
 		metrics.Audit(core.Audit.Stats), metrics.Webhooks(core.Webhooks), metrics.Keys(core.Rotation.Trouble, core.kekCheck.LastFailure), metrics.Quiet(core.Quiet),
-		metrics.Installs(core.installStore.Counters()), core.syncs,
+		metrics.Installs(core.installStore.Counters()), metrics.Caches(core.Caches, core.isPreloading.Load), core.syncs,
 	)
 	if n.cert != nil {
 		all = append(all, metrics.Certificate(n.cert.expires))

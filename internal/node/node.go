@@ -20,6 +20,7 @@ import (
 	"github.com/grantd/grantd/actors"
 	"github.com/grantd/grantd/cluster/consensus"
 	"github.com/grantd/grantd/internal/backup/bucket"
+	"github.com/grantd/grantd/internal/cache"
 	"github.com/grantd/grantd/internal/config"
 	"github.com/grantd/grantd/internal/fencing"
 	"github.com/grantd/grantd/internal/mcpgateway"
@@ -150,9 +151,7 @@ func (n *Node) start(ctx context.Context, o Options) error {
 		return err
 	}
 	n.configureSignIn(o.Config)
-	proxyConfig := core.proxyConfig()
-	proxyConfig.Outgoing, proxyConfig.Limits = n.outgoing, proxyLimits(o.Config.Proxy)
-	n.proxy = proxy.New(proxyConfig)
+	n.proxy = core.newProxy(o.Config.Proxy, n.outgoing, nil)
 	n.gateway = core.newGateway(n.proxy, o.Version)
 	n.scheduleBackups(store, o.Config.Backup)
 	o.Logger.Info("outgoing connections", "route", n.outgoing.Proxy.String())
@@ -222,7 +221,7 @@ func (n *Node) openCore(ctx context.Context, o Options, store *bucket.Store) (*C
 		Cluster: cluster, Failed: n.fail, PublicURL: c.HTTP.Public(n.Addr()),
 		OnWait: func(why string) { n.setHandler(httpapi.Starting(o.Logger, cmp.Or(why, waitsForNodes))) },
 		Name:   c.Node.Name, Dir: storeDir(c), Shards: c.Cluster.Shards, KEK: kek, Policy: policy(c.Refresh), CatalogDir: c.Catalog.Dir,
-		FS: faultyDisk(), Rotation: rotationPolicy(),
+		FS: faultyDisk(), Caches: cache.ProcessBudget(), Rotation: rotationPolicy(),
 		Transport: transport(n.outgoing, c.Refresh.Concurrency), WebhookTransport: transport(n.outgoing, webhookConns), CheckWebhookURL: n.outgoing.Reach, outgoingProxy: n.outgoing.Proxy,
 		EmitRefreshEvents: c.Events.Refreshed, Logger: o.Logger, Tracer: n.traces.Tracer(), Failpoint: hook,
 		Rates: access.NewRates(c.Limits.KeyRequests, c.Limits.TenantRequests), KeepAudit: c.Audit.Keep, httpCert: n.cert, Bucket: store, DirID: fencing.DirID(c.Node.DataDir),
@@ -239,19 +238,6 @@ func transport(o outgoing.Options, concurrency int) *outgoing.Transport {
 	return outgoing.NewTransport(o)
 }
 
-// proxyConfig connects a proxy to the parts of the core.
-func (core *Core) proxyConfig() proxy.Config {
-	return proxy.Config{
-		Accounts: core.Accounts(), Integrations: core.Registry.Integrations, Grants: core.grants, Profiles: core.Registry.Profiles,
-		Outages:    &core.outages,
-		OnResponse: core.metrics.Answered, OnAreaUsed: core.Usage.Note, OnCredentialAccepted: core.Actors.NoteUse, OnUnreachable: core.noteUnreachable,
-	}
-}
-
-func proxyLimits(c config.Proxy) proxy.Limits {
-	return proxy.Limits{Requests: c.MaxRequests, Bytes: int64(c.MaxBytes), AnswerTimeout: c.AnswerTimeout}
-}
-
 // policy translates the refresh section of the configuration for the actors.
 func policy(r config.Refresh) actors.Policy {
 	return actors.Policy{
@@ -266,9 +252,7 @@ func policy(r config.Refresh) actors.Policy {
 // Handler returns the HTTP API of a core that runs without a listener, as in a simulation. Its proxy sends requests
 // through apis. It has no MCP gateway, and forwards no HTTP requests to other nodes.
 func (core *Core) Handler(apis http.RoundTripper) http.Handler {
-	proxyConfig := core.proxyConfig()
-	proxyConfig.Transport = apis
-	n := &Node{core: core, proxy: proxy.New(proxyConfig)}
+	n := &Node{core: core, proxy: core.newProxy(config.Proxy{}, outgoing.Options{}, apis)}
 	return n.api(Options{Logger: core.log})
 }
 

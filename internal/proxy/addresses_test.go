@@ -14,7 +14,7 @@ const front = "https://grants.example/v1/proxy/acme/crm"
 // targetAt returns the target of an account whose API has these addresses.
 func targetAt(t *testing.T, bases ...string) *target {
 	t.Helper()
-	to := &target{integration: &integration.Integration{}}
+	to := &target{addresses: &addresses{integration: &integration.Integration{}}}
 	for _, base := range bases {
 		to.bases = append(to.bases, parse(t, base))
 	}

@@ -66,17 +66,20 @@ func areaPath(path string) string {
 	return b.String()
 }
 
-// variable matches a variable in an address of the catalogue, and scheme what comes before a host.
-var (
-	variable = regexp.MustCompile(`\{[^{}]*\}`)
-	scheme   = regexp.MustCompile(`^https?://`)
-)
+// variable matches a variable in an address of the catalogue.
+var variable = regexp.MustCompile(`\{[^{}]*\}`)
 
 // areaOf returns the area of a whole API, whose address is that of the catalogue. What depends on
 // the account is a *.
 func areaOf(address string) string {
 	address, _, _ = strings.Cut(address, "?")
-	host, path, _ := strings.Cut(scheme.ReplaceAllLiteralString(address, ""), "/")
+	if scheme, rest, _ := strings.Cut(address, "://"); scheme == "http" || scheme == "https" {
+		address = rest
+	}
+	if !strings.Contains(address, "{") { // An entry can have a hundred such addresses.
+		return strings.TrimSuffix(address, "/")
+	}
+	host, path, _ := strings.Cut(address, "/")
 	if variable.MatchString(host) {
 		host = "*"
 	}

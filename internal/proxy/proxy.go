@@ -17,6 +17,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/grantd/grantd/internal/apiauth"
+	"github.com/grantd/grantd/internal/cache"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/monitoring/apioutage"
@@ -81,6 +82,8 @@ type Config struct {
 	// Transport carries the requests in place of a transport that is made from Outgoing.
 	Transport http.RoundTripper
 	Limits    Limits
+	// Budget has the memory in which the APIs of accounts are cached. It may be nil.
+	Budget *cache.Budget
 	// Outages gets the outcome of each call, and knows those of other nodes. It may be nil.
 	Outages *apioutage.Tracker
 	// OnResponse may be nil. It is called once for each request that was meant for an API, with
@@ -102,7 +105,7 @@ type Proxy struct {
 	Config
 	transport *outgoing.Transport
 	reverse   *httputil.ReverseProxy
-	targets   targets
+	targets   *targets
 	loads     loads
 	tallies   *tallies
 
@@ -121,7 +124,7 @@ func New(c Config) *Proxy {
 	}
 	p := &Proxy{
 		Config: c, transport: newTransport(c.Outgoing, c.Limits),
-		targets: targets{accounts: c.Accounts, integrations: c.Integrations, grants: c.Grants, profiles: c.Profiles, all: make(map[model.Ref]*target)},
+		targets: newTargets(c),
 		loads:   loads{limits: c.Limits, all: make(map[model.Ref]*load)},
 		tallies: newTallies(c.Accounts, c.Outages),
 	}

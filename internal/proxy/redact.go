@@ -8,6 +8,9 @@ import (
 // redact returns a text without a secret, however the secret is escaped there. APIs differ in
 // which characters they escape in addresses and in JSON, and some escape twice.
 func redact(text, secret string) string {
+	if len(text) < len(secret) { // Escapes only make it longer.
+		return text
+	}
 	text = strings.ReplaceAll(text, secret, "[redacted]")
 	var kept strings.Builder
 	from := 0

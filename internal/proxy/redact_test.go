@@ -34,7 +34,7 @@ func TestAnswersHideTheCredentialInAnyEscape(t *testing.T) {
 
 // TestAnswersHideAPasswordWithItsUser, as HTTP Basic sends them.
 func TestAnswersHideAPasswordWithItsUser(t *testing.T) {
-	f := &forward{target: &target{integration: &integration.Integration{}, scheme: apiauth.Bearer(nil)}, token: model.Token{Kind: model.KindBasic, Username: "ada", Secret: model.NewSecret("correct horse")}}
+	f := &forward{target: &target{addresses: &addresses{integration: &integration.Integration{}}, scheme: apiauth.Bearer(nil)}, token: model.Token{Kind: model.KindBasic, Username: "ada", Secret: model.NewSecret("correct horse")}}
 	h := http.Header{"X-Seen": {"Basic " + base64.StdEncoding.EncodeToString([]byte("ada:correct horse"))}}
 	f.clean(h, http.StatusOK)
 	if got := h.Get("X-Seen"); got != "Basic [redacted]" {

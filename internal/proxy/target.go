@@ -1,13 +1,11 @@
 package proxy
 
 import (
-	"cmp"
-	"context"
 	"fmt"
+	"maps"
 	"net/url"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -15,10 +13,8 @@ import (
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/apibase"
 	"github.com/grantd/grantd/internal/catalog/apierrors"
-	"github.com/grantd/grantd/internal/catalog/apiheaders"
 	"github.com/grantd/grantd/internal/catalog/factrules"
 	"github.com/grantd/grantd/internal/catalog/hosts"
-	"github.com/grantd/grantd/internal/catalog/inputs"
 	"github.com/grantd/grantd/internal/catalog/resourcerules"
 	"github.com/grantd/grantd/internal/catalog/signing"
 	"github.com/grantd/grantd/internal/integration"
@@ -29,35 +25,72 @@ import (
 
 // target is the API of one account.
 type target struct {
+	*addresses
+	// addressBytes is the memory of the addresses, or 0 if they were made for another account.
+	addressBytes int
+
 	// It holds for targetAge, as long as the account has this version and the
 	// integration is the same.
-	version     accountVersion
-	read        time.Time
-	integration *integration.Integration
-	account     *model.Account // nil unless the provider has a token for each resource
+	version accountVersion
+	read    time.Time
 
-	bases             []*url.URL // at least one, except at AWS
-	areas             []string   // of the bases, see areaOf
-	templates         []string   // of the bases, as the entry writes them
-	firstUnknown      error      // why bases lacks api_base_url; only whole addresses work then
-	git               *url.URL   // above the repositories; nil: only below a base
-	gitArea           string
-	provider          *catalog.Provider // with the account's variables
 	scheme            apiauth.Scheme
 	proof             *proofState         // nil: requests carry no token proof
 	appHeaders        *apiauth.AppHeaders // nil: the entry has none
 	certificates      outgoing.Certificates
-	aws               bool                   // callers name a host of AWS, see aws.go
 	nonce             atomic.Pointer[string] // that the API last gave for DPoP proofs
 	lastMissingScopes atomic.Pointer[string] // the scopes that were noted last, see noteScopes
 
-	organisations       *organisationBases // nil unless they differ in api_base_url
-	organisationHeaders map[string]string
-
-	rule        *model.APIErrors // by which its answers are read
-	apiEvidence *tokenEvidence   // about this generation and earlier ones
+	apiEvidence *tokenEvidence // about this generation and earlier ones
 	// reportedAt is the time of a report about the token that the actor could not check, or zero.
 	reportedAt time.Time
+}
+
+// addresses say where an account's API is. Targets share them, so they never change once they are cached.
+type addresses struct {
+	integration *integration.Integration
+	basis       addressBasis
+	isReusable  bool           // they follow from the integration and the basis alone
+	account     *model.Account // nil unless the provider has a token for each resource
+
+	bases        []*url.URL // at least one, except at AWS
+	areas        []string   // of the bases, see areaOf
+	templates    []string   // of the bases, as the entry writes them
+	firstUnknown error      // why bases lacks api_base_url; only whole addresses work then
+	git          *url.URL   // above the repositories; nil: only below a base
+	gitArea      string
+	provider     *catalog.Provider // with the account's variables
+	aws          bool              // callers name a host of AWS, see aws.go
+	rule         *model.APIErrors  // by which the API's answers are read
+
+	organisations       *organisationBases // nil unless they differ in api_base_url
+	organisationHeaders map[string]string
+}
+
+// suit reports whether [newTarget] would find the same addresses for an account.
+func (a *addresses) suit(in *integration.Integration, account *model.Account) bool {
+	return a.isReusable && a.integration == in && a.basis.equal(basisOf(account))
+}
+
+// addressBasis is all that [newTarget] sees of an account.
+type addressBasis struct {
+	kind               model.Kind
+	variables, facts   map[string]string
+	granted, requested []string // scopes
+}
+
+func basisOf(a *model.Account) addressBasis {
+	return addressBasis{a.Kind, a.Variables, a.Facts, a.Scopes.Granted, a.Scopes.Requested}
+}
+
+func (b addressBasis) account() *model.Account {
+	return &model.Account{Kind: b.kind, Variables: b.variables, Facts: b.facts, Scopes: model.Scopes{Granted: b.granted, Requested: b.requested}}
+}
+
+func (b addressBasis) equal(other addressBasis) bool {
+	sameValues := maps.Equal(b.variables, other.variables) && maps.Equal(b.facts, other.facts)
+	sameScopes := slices.Equal(b.granted, other.granted) && slices.Equal(b.requested, other.requested)
+	return b.kind == other.kind && sameValues && sameScopes
 }
 
 // accountVersion is what an account's default token says about the age of its record.
@@ -68,104 +101,6 @@ type accountVersion struct {
 
 func versionOf(t *model.Token) accountVersion {
 	return accountVersion{t.Generation, t.AccountChangedAt.UnixMicro()}
-}
-
-// maxTargets bounds how many targets are remembered.
-const maxTargets = 10_000
-
-// targetAge is how long a target is used before the account is read again, in case a node of an
-// earlier version leads its shard, whose tokens do not show a change of its variables or facts. It must not be longer than the least
-// time between two reports that end an account, so that the second is made with reportedAt in mind.
-const targetAge = time.Minute
-
-// targets finds the APIs of accounts, and remembers them. It is safe for concurrent use.
-type targets struct {
-	accounts     Accounts
-	integrations Integrations
-	grants       Grants
-	profiles     Profiles
-	mu           sync.Mutex
-	all          map[model.Ref]*target
-	latest       map[string]*target // of each integration
-}
-
-// of returns the target of an account whose newest token has the version.
-func (ts *targets) of(ctx context.Context, ref model.Ref, version accountVersion) (*target, error) {
-	generation := version.generation
-	ts.mu.Lock()
-	known := ts.all[ref]
-	ts.mu.Unlock()
-	if known != nil && known.firstUnknown == nil && known.version == version && time.Since(known.read) < targetAge {
-		if now, ok := ts.integrations.Integration(known.integration.ID); ok && now == known.integration {
-			return known, nil
-		}
-	}
-	account, err := ts.accounts.Account(ctx, ref)
-	if err != nil {
-		return nil, err
-	}
-	in, ok := ts.integrations.Integration(account.Integration)
-	if !ok {
-		return nil, model.ErrNotFound
-	}
-	t, err := ts.resolve(ctx, in, &account.Account, generation)
-	if err != nil {
-		return nil, cmp.Or(in.Unusable(), err)
-	}
-	if err := ts.applyProfile(ctx, t, &account.Account); err != nil {
-		return nil, err
-	}
-	client := inputs.Client{ID: in.ClientID}
-	if inputs.Of(&in.Entry).NeedsClientSecret() || in.HasSecret && apiheaders.NeedSecret(&in.Entry) {
-		if client.Secret, err = ts.integrations.ClientSecret(ctx, in); err != nil {
-			return nil, err
-		}
-	}
-	if t.scheme, err = apiauth.For(t.provider, client, t.prover(ts.grants)); err != nil {
-		return nil, err
-	}
-	t.appHeaders = apiauth.NewAppHeaders(t.provider, client)
-	if t.proof, err = ts.proofOf(ctx, in, known); err != nil {
-		return nil, err
-	}
-	if t.certificates, err = ts.certificates(ctx, in); err != nil {
-		return nil, err
-	}
-	t.version, t.read = version, time.Now()
-	t.rule, t.apiEvidence = apierrors.Of(&in.Entry).APIRule(), &tokenEvidence{}
-	if known != nil {
-		t.apiEvidence = known.apiEvidence
-		t.nonce.Store(known.nonce.Load())
-	}
-	if account.Credential.Generation == generation {
-		t.reportedAt = account.ReportedAt()
-	}
-	ts.mu.Lock()
-	defer ts.mu.Unlock()
-	if len(ts.all) >= maxTargets {
-		clear(ts.all)
-		clear(ts.latest)
-	}
-	ts.shareBases(t)
-	ts.all[ref] = t
-	return t, nil
-}
-
-// shareBases makes the accounts of an integration use one copy of equal addresses, of which an entry can have a
-// hundred. The caller holds mu, and has not published t.
-func (ts *targets) shareBases(t *target) {
-	if ts.latest == nil {
-		ts.latest = map[string]*target{}
-	}
-	other := ts.latest[t.integration.ID]
-	ts.latest[t.integration.ID] = t
-	if other == nil || t.organisations != nil {
-		return
-	}
-	isSame := func(a, b *url.URL) bool { return *a == *b }
-	if slices.Equal(t.templates, other.templates) && slices.EqualFunc(t.bases, other.bases, isSame) {
-		t.bases, t.areas, t.templates = other.bases, other.areas, other.templates
-	}
 }
 
 // Bases returns the addresses of an account's API, first those for requests without
@@ -190,17 +125,20 @@ func GitBase(in *integration.Integration, account *model.Account) string {
 	return ""
 }
 
-func newTarget(in *integration.Integration, account *model.Account) (*target, error) {
+// newTarget returns a target that has only its addresses.
+func newTarget(in *integration.Integration, record *model.Account) (*target, error) {
+	basis := basisOf(record)
+	account := basis.account()
 	provider, err := hosts.WithVariables(&in.Entry, account.Variables)
 	if err != nil {
 		return nil, err
 	}
-	t := &target{integration: in, provider: provider, aws: signing.UsesAWSHosts(provider), organisationHeaders: factrules.Of(provider).OrganisationHeadersOf(account.Facts)}
+	t := &target{addresses: &addresses{
+		integration: in, basis: basis, provider: provider, aws: signing.UsesAWSHosts(provider), rule: apierrors.Of(&in.Entry).APIRule(),
+		organisationHeaders: factrules.Of(provider).OrganisationHeadersOf(account.Facts),
+	}}
 	if resourcerules.Of(&in.Entry).HasTokenPerResource() {
-		t.account = &model.Account{
-			Kind: account.Kind, Facts: account.Facts,
-			Scopes: model.Scopes{Granted: account.Scopes.Granted, Requested: account.Scopes.Requested},
-		}
+		t.account = account
 	}
 	if t.isAWS() {
 		return t, nil

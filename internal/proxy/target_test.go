@@ -14,7 +14,7 @@ import (
 )
 
 func TestAddressIsBelowABaseOfTheAPI(t *testing.T) {
-	to := target{}
+	to := target{addresses: &addresses{}}
 	for _, base := range []string{"https://api.example/v1/?format=json", "https://files.example:8443", "https://bücher.example/b"} {
 		u, err := url.Parse(base)
 		if err != nil {
@@ -86,7 +86,7 @@ func (o *one) ClientSecret(context.Context, *integration.Integration) (model.Sec
 func TestAccountsShareOnlyEqualAddresses(t *testing.T) {
 	crm := catalog.Provider{APIBaseURL: "https://api.example/{region}", URLVariables: map[string]string{"region": "eu"}}
 	o := &one{integration: &integration.Integration{ID: "crm", Entry: crm}}
-	all := targets{accounts: o, integrations: o, all: make(map[model.Ref]*target)}
+	all := newTargets(Config{Accounts: o, Integrations: o})
 	inRegion := func(id, region string) *target {
 		o.account.Variables = map[string]string{"region": region}
 		to, err := all.of(t.Context(), model.Ref{ID: id}, accountVersion{})
@@ -108,7 +108,7 @@ func TestTargetFollowsTheAccount(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		crm := catalog.Provider{APIBaseURL: "https://api.example/{region}", URLVariables: map[string]string{"region": "eu"}}
 		o := &one{integration: &integration.Integration{ID: "crm", Entry: crm}}
-		all := targets{accounts: o, integrations: o, all: make(map[model.Ref]*target)}
+		all := newTargets(Config{Accounts: o, Integrations: o})
 		leadsTo := func(want string) *target {
 			t.Helper()
 			to, err := all.of(t.Context(), model.Ref{}, accountVersion{generation: 7})
@@ -134,7 +134,7 @@ func TestTargetFollowsTheAccount(t *testing.T) {
 }
 
 func TestPathMayBeginWithThePathOfABase(t *testing.T) {
-	to := target{}
+	to := target{addresses: &addresses{}}
 	for _, base := range []string{"https://api.example/v2", "https://api.example", "https://api.example/oauth2", "https://files.example/up"} {
 		u, err := url.Parse(base)
 		if err != nil {
@@ -159,7 +159,7 @@ func TestAURLAtAnotherHostIsAPath(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		to := target{bases: []*url.URL{u}}
+		to := target{addresses: &addresses{bases: []*url.URL{u}}}
 		if got, err := to.address("", other+"/a", ""); err != nil || got.String() != base+"/"+other+"/a" {
 			t.Errorf("below %s, the URL leads to %v, %v", base, got, err)
 		}

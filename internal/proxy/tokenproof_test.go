@@ -186,7 +186,8 @@ func TestProofEndsWhenTheAPIRefusesIt(t *testing.T) {
 	if answer, _ := me.to(t, p); answer.Code != http.StatusOK {
 		t.Fatal(answer.Body)
 	}
-	p.targets.all[model.Ref{}].proof.clientSecret = model.NewSecret("outdated")
+	cached, _ := p.targets.all.Peek(model.Ref{})
+	cached.proof.clientSecret = model.NewSecret("outdated")
 	api.requests.Store(0)
 	if answer, _ := me.to(t, p); answer.Code != http.StatusBadRequest || api.requests.Load() != 2 {
 		t.Errorf("with a wrong secret: %d after %d requests", answer.Code, api.requests.Load())

@@ -31,7 +31,7 @@ func TestOnlyASuccessShowsThatAKeyWorks(t *testing.T) {
 				worked = generation
 			}
 		}}}
-		f := &forward{status: tc.status, token: model.Token{Kind: tc.kind, Generation: 7}, target: &target{integration: &integration.Integration{ID: "shop"}}}
+		f := &forward{status: tc.status, token: model.Token{Kind: tc.kind, Generation: 7}, target: &target{addresses: &addresses{integration: &integration.Integration{ID: "shop"}}}}
 		f.Ref, f.verdict = ref, verdict.Read(nil, verdict.Answer{Status: tc.status}).Verdict
 		if p.count(f); (worked == 7) != tc.worked {
 			t.Errorf("%s, HTTP %d: worked %v", tc.kind, tc.status, worked)

@@ -47,6 +47,11 @@ func Changed(keys []string) bool {
 	})
 }
 
+// TenantOfDeletion returns the tenant whose deletion is stored under a key of the KV. ok is false for other keys.
+func TenantOfDeletion(key string) (tenant string, ok bool) {
+	return strings.CutPrefix(key, prefixDeletion)
+}
+
 func (rs Records) job(key string) (Job, uint64, error) {
 	value, rev, err := rs.KV.Get(key)
 	if err != nil {

@@ -1,0 +1,68 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/grantd/grantd/cluster/consensus"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/time/retry"
+	"github.com/grantd/grantd/storage"
+)
+
+// A load balancer gives a node its full share of the requests as soon as it is ready. Refreshes would need an hour
+// to fill its caches, and a follower opens no keysets for them. So the node fills its caches once, in the background.
+
+const (
+	// preloadStep is how many accounts are loaded between two pauses.
+	preloadStep = 64
+	// preloadPercent is how much of the budget the preload may fill. It must not evict what callers have read.
+	preloadPercent = 95
+)
+
+func (core *Core) startPreload(ctx context.Context) {
+	core.isPreloading.Store(true)
+	core.background.Go(func() {
+		defer core.isPreloading.Store(false)
+		for _, g := range core.host.Groups() {
+			if g.State().ID() == consensus.MetaGroup {
+				continue
+			}
+			if err := core.preloadShard(ctx, g.State()); err != nil {
+				core.log.Debug("the caches were not preloaded; reads will fill them", "err", err)
+				return
+			}
+		}
+	})
+}
+
+// preloadShard loads accounts and their tenants' keysets while the budget has room. It pauses for half of the time.
+func (core *Core) preloadShard(ctx context.Context, shard *storage.Group) error {
+	var last model.Ref
+	for ctx.Err() == nil && core.Caches.Used() < core.Caches.Limit()/100*preloadPercent {
+		begun := time.Now()
+		refs, err := shard.AccountRefs(last, preloadStep)
+		if err != nil || len(refs) == 0 {
+			return err
+		}
+		for _, last = range refs {
+			if err := core.preloadAccount(ctx, shard, last); err != nil {
+				return err
+			}
+		}
+		retry.Sleep(ctx, time.Since(begun))
+	}
+	return ctx.Err()
+}
+
+func (core *Core) preloadAccount(ctx context.Context, shard *storage.Group, ref model.Ref) error {
+	_, _, err := shard.CachedAccount(ref)
+	if err == nil {
+		_, err = core.Sealer.Keys(ctx, ref.Tenant)
+	}
+	if errors.Is(err, model.ErrNotFound) || errors.Is(err, model.ErrSealed) { // It was deleted meanwhile.
+		return nil
+	}
+	return err
+}
