@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/grantd/grantd/internal/cache"
 	"github.com/grantd/grantd/internal/connect/exchange"
 	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/connect/records"
@@ -40,6 +41,9 @@ func (f *faults) delay(fault string) {
 }
 
 func (p *player) injectFaults(cfg *node.CoreConfig) {
+	if p.hasTinyCaches {
+		cfg.Caches = cache.NewBudget(4 << 10)
+	}
 	if p.is("one-place") {
 		cfg.MaxUnclaimed = 1
 	}

@@ -24,7 +24,9 @@ var (
 
 func scriptOf(seed uint64) script {
 	modes := []stricttest.Mode{stricttest.Independent, stricttest.OneGrant, stricttest.LatestOnly, stricttest.Shops, stricttest.OneToken, keyForms, stricttest.LatestOnly, stricttest.Shops}
-	return drawScript(rand.New(rand.NewPCG(seed, 0)), modes[seed%uint64(len(modes))])
+	s := drawScript(rand.New(rand.NewPCG(seed, 0)), modes[seed%uint64(len(modes))])
+	s.hasTinyCaches = seed%3 == 0
+	return s
 }
 
 func drawScript(r *rand.Rand, mode stricttest.Mode) script {

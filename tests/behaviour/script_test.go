@@ -16,6 +16,8 @@ import (
 type script struct {
 	mode            stricttest.Mode
 	forbidTransfers bool
+	// hasTinyCaches leaves the caches room for only a few entries.
+	hasTinyCaches bool
 	// variants are keys of variantSettings.
 	variants []string
 	steps    []scriptStep
@@ -26,6 +28,9 @@ func (s script) String() string {
 	text := strings.Join(append([]string{string(s.mode)}, s.variants...), " ")
 	if s.forbidTransfers {
 		text += " refuse-transfers"
+	}
+	if s.hasTinyCaches {
+		text += " tiny-caches"
 	}
 	for _, step := range s.steps {
 		text += "; " + step.String()
@@ -171,6 +176,8 @@ func parseScript(t *testing.T, text string) script {
 		switch {
 		case option == "refuse-transfers":
 			s.forbidTransfers = true
+		case option == "tiny-caches":
+			s.hasTinyCaches = true
 		case variantSettings[option] != "":
 			s.variants = append(s.variants, option)
 		default:

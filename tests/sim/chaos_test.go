@@ -60,7 +60,7 @@ func openNodeRun(seed uint64, faultTime time.Duration) (*nodeRun, error) {
 	}
 	restarts, power, crashes := o.draw(2), o.draw(3), o.draw(4)
 	w, err := NewWorld(strict.Options{AccessTTL: o.ttl, Clients: clients}, MachineOptions{
-		Shards: 1 + r.IntN(4), Rotation: keyTimes(),
+		Shards: 1 + r.IntN(4), Rotation: keyTimes(), HasTinyCaches: seed%2 == 1,
 		Restart: func(int) time.Duration { return oneOf(restarts, 0, time.Second, between(restarts, 0, 5*time.Minute)) },
 		Power:   func(int) (int, uint64) { return keep(power), power.Uint64() },
 		CrashAt: func(int) int64 {

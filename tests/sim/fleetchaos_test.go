@@ -54,6 +54,7 @@ func openClusterRun(seed uint64, faultTime time.Duration) (*clusterRun, error) {
 	fleet.Latency = func(string, string) time.Duration { return time.Millisecond + rand.N(slow) }
 	w, err := NewCluster(strict.Options{AccessTTL: o.ttl, Clients: clients}, fleet, common, func(machine int) MachineOptions {
 		m := common
+		m.HasTinyCaches = (seed+uint64(machine))%2 == 1
 		restarts, power, crashes := o.draw(uint64(20+machine)), o.draw(uint64(30+machine)), o.draw(uint64(40+machine))
 		m.Restart = func(int) time.Duration { return oneOf(restarts, 0, time.Second, between(restarts, 0, time.Minute)) }
 		m.Clock = func(process int) WrongClock { return wrongClock(o.draw(uint64(5000 + 100*machine + process))) }

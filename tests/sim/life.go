@@ -10,6 +10,7 @@ import (
 
 	"github.com/grantd/grantd/cluster/member"
 	"github.com/grantd/grantd/cluster/placement"
+	"github.com/grantd/grantd/internal/cache"
 	"github.com/grantd/grantd/internal/node"
 )
 
@@ -175,10 +176,14 @@ func (m *Machine) begin(number int) (*process, error) {
 	m.mu.Lock()
 	m.here = p
 	m.mu.Unlock()
+	var caches *cache.Budget
+	if m.o.HasTinyCaches {
+		caches = cache.NewBudget(6 << 10)
+	}
 	core, err := node.Open(ctx, node.CoreConfig{
 		Name: m.name(), Dir: storeDir, FS: fs, Shards: m.o.Shards, KEK: m.kek, Catalog: m.wire.catalog, Policy: m.o.policy(),
 		Transport: &fence{wire: m.wire, process: p}, WebhookTransport: post{m.wire.subscriber, p}, Webhooks: m.o.Webhooks, Rotation: m.o.Rotation, Logger: m.log.logger(p.number), Failpoint: p.pass, Cluster: cluster,
-		Fatal: p.giveUp, Failed: p.fail, MemTableBytes: m.o.MemTableBytes,
+		Fatal: p.giveUp, Failed: p.fail, MemTableBytes: m.o.MemTableBytes, Caches: caches,
 	})
 	switch {
 	case err != nil && m.fleet != nil: // a supervisor tries again

@@ -26,6 +26,8 @@ type MachineOptions struct {
 	Policy actors.Policy
 	// MemTableBytes bounds the write-ahead log, which a disk in memory copies with every sync; 0: as in production.
 	MemTableBytes uint64
+	// HasTinyCaches leaves the caches room for only a few entries.
+	HasTinyCaches bool
 	// Webhooks has the times and limits for webhook deliveries.
 	Webhooks webhook.Policy
 	// Rotation has the times for replacing keys.
