@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/rand/v2"
@@ -21,6 +22,8 @@ const (
 	fleetTenantAccounts = 2
 	// fleetKeys is how many API keys the callers share.
 	fleetKeys = 8
+	// fleetMemoryLimit is what a node gives Go in a container of 1 GiB.
+	fleetMemoryLimit = "819MiB"
 	// slowStart covers the time for which a node delays scheduled refreshes after its start.
 	slowStart = 5 * time.Second
 	// workerMargin is how long before its expiry a worker refreshes a token.
@@ -59,6 +62,7 @@ func (m *nodeManager) fillFleet(ctx context.Context, t *trial) (err error) {
 	for _, n := range m.nodes {
 		config.Stores = append(config.Stores, m.env.path(n.Name, "store"))
 		n.Env = append(inheritedSettings(os.Environ()), n.Env...)
+		n.Env = append(n.Env, "GOMEMLIMIT="+cmp.Or(os.Getenv("GOMEMLIMIT"), fleetMemoryLimit))
 	}
 	due, err := fill.Run(ctx, config)
 	if err != nil {
@@ -68,7 +72,23 @@ func (m *nodeManager) fillFleet(ctx context.Context, t *trial) (err error) {
 		return err
 	}
 	sleepUntil(ctx, due)
-	return m.awaitBalance(ctx)
+	if err := m.awaitBalance(ctx); err != nil {
+		return err
+	}
+	return m.awaitPreload(ctx)
+}
+
+// awaitPreload returns when no node fills its caches any more.
+func (m *nodeManager) awaitPreload(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, prepareTimeout)
+	defer cancel()
+	for {
+		metrics, err := m.usage(ctx)
+		if err != nil || metrics["grantd_cache_preloading"] == 0 {
+			return err
+		}
+		sleepUntil(ctx, time.Now().Add(time.Second/4))
+	}
 }
 
 // installationSettings begin the names of the variables that could connect a node to a real installation.

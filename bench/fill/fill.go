@@ -8,6 +8,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"math"
 	random "math/rand/v2"
 	"runtime"
 	"slices"
@@ -22,14 +23,13 @@ import (
 	"github.com/grantd/grantd/cluster/ring"
 	"github.com/grantd/grantd/envelope"
 	"github.com/grantd/grantd/internal/backup"
+	"github.com/grantd/grantd/internal/cache"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/keysets"
 	"github.com/grantd/grantd/storage"
 )
 
 const (
-	// sealerAccounts is for how many accounts one sealer is used, so that it keeps all of their keysets open.
-	sealerAccounts = 500_000
 	// entriesAtOnce is how many accounts are stored in one write.
 	entriesAtOnce = 256
 	// restPeriod is the mean time between two refreshes of a resting account.
@@ -96,7 +96,7 @@ type filler struct {
 	stores  []*storage.DB
 	like    model.Account
 	numbers [][]int // of the accounts, by shard
-	sealers []*envelope.Sealer
+	sealer  *envelope.Sealer
 }
 
 // newest returns the replica of a group that has applied the most.
@@ -175,9 +175,7 @@ func (f *filler) prepare(ctx context.Context, meta *backup.Offline) error {
 	if err != nil {
 		return err
 	}
-	for range f.Accounts/sealerAccounts + 1 {
-		f.sealers = append(f.sealers, envelope.New(kek, keysets.Store{KV: meta}))
-	}
+	f.sealer = envelope.NewWithBudget(kek, keysets.Store{KV: meta}, cache.NewBudget(math.MaxInt64))
 	f.numbers = make([][]int, shards)
 	for number, a := 1, f.like; number < f.Accounts; number++ {
 		ref := f.Ref(number)
@@ -187,7 +185,7 @@ func (f *filler) prepare(ctx context.Context, meta *backup.Offline) error {
 			continue
 		}
 		a.Ref = ref
-		if _, err := f.sealers[number/sealerAccounts].Seal(ctx, a.AccessLabel(), model.NewSecret("makes the keyset")); err != nil {
+		if _, err := f.sealer.Seal(ctx, a.AccessLabel(), model.NewSecret("makes the keyset")); err != nil {
 			return err
 		}
 	}
@@ -284,10 +282,9 @@ func (f *filler) account(ctx context.Context, number int, due time.Time) (a mode
 	}
 	a.Imports.Hash, a.Imports.TokenID = a.HashOf(refresh), make([]byte, len(a.Imports.TokenID))
 	_, _ = rand.Read(a.Imports.TokenID) // never fails
-	sealer := f.sealers[number/sealerAccounts]
-	if a.Credential.AccessToken, err = sealer.Seal(ctx, a.AccessLabel(), access); err != nil {
+	if a.Credential.AccessToken, err = f.sealer.Seal(ctx, a.AccessLabel(), access); err != nil {
 		return a, err
 	}
-	a.Credential.RefreshToken, err = sealer.Seal(ctx, a.RefreshLabel(), refresh)
+	a.Credential.RefreshToken, err = f.sealer.Seal(ctx, a.RefreshLabel(), refresh)
 	return a, err
 }
