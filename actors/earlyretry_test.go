@@ -486,3 +486,24 @@ func TestAnExpiredAccountWaitsOnlyWhileTheProviderMayStillWork(t *testing.T) {
 		})
 	}
 }
+
+// Only the account's actor knows that the refresh was declined, and the back-off outlasts an idle actor.
+func TestAnAccountInUseGetsAnEarlyRetryLongAfterItsFailure(t *testing.T) {
+	bubble(t, func(t *testing.T, r *rig) {
+		r.stop()
+		r.policy.PassivateAfter, r.policy.BackoffMin, r.policy.BackoffMax = 5*time.Second, 8*time.Minute, time.Hour
+		r.start()
+		ref, _ := r.account("crm")
+		expiry := r.token(ref).ExpiresAt
+		fault := addFault(t, r, strict.Fault{Kind: strict.FaultStatus503})
+		time.Sleep(time.Until(expiry) - 4*time.Minute)
+		for time.Until(expiry) > 0 {
+			r.token(ref)
+			time.Sleep(time.Second)
+		}
+		r.provider.RemoveFault(fault)
+		if generation := r.token(ref).Generation; generation != 2 {
+			t.Errorf("the caller gets generation %d", generation)
+		}
+	})
+}

@@ -84,3 +84,23 @@ func TestPlaceInTheLimiterComesBackFromAShardThatIsGivenUp(t *testing.T) {
 		}
 	})
 }
+
+func TestAReadHasAnInterruptedRefreshResolved(t *testing.T) {
+	bubble(t, func(t *testing.T, r *rig) {
+		ref, _ := r.account("crm")
+		time.Sleep(2 * time.Minute) // The actor stops.
+		store := r.host.Store(shardOf(ref))
+		before, rev, err := store.Load(ref)
+		after := before
+		after.Claim = &model.Claim{Attempt: "lost", Generation: 1, Node: "gone", At: time.Now(), Lifetime: time.Minute}
+		_, commitErr := store.Commit(t.Context(), model.Change{Ref: ref, Expect: rev, Before: &before, After: after})
+		if err := errors.Join(err, commitErr); err != nil {
+			t.Fatal(err)
+		}
+		r.token(ref)
+		time.Sleep(time.Second)
+		if claim := r.get(ref).Claim; claim == nil || !claim.Uncertain {
+			t.Errorf("the claim is %+v", claim)
+		}
+	})
+}

@@ -41,7 +41,7 @@ func (s *System) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 		now = s.now()
 	}
 	if s.CanServe(rec, minTTL, now) {
-		sh.resolveInterruptedRefresh(rec)
+		sh.attendToFailedRefresh(rec)
 		return s.openToken(ctx, rec)
 	}
 	r := s.askForRefresh(ctx, ref, queueCaller, func(a *account, w waiter) {
@@ -141,11 +141,16 @@ func (sh *shard) read(ref model.Ref) (_ *model.Account, hit bool) {
 	return rec, hit
 }
 
-// resolveInterruptedRefresh starts the actor of an account that has a claim, if there is room. The actor finds the
-// claim when it loads the record, which may be long before the schedule would have woken it.
-func (sh *shard) resolveInterruptedRefresh(rec *model.Account) {
-	isUnattended := rec.Claim != nil && sh.sys.views.of(rec.Ref) == nil
-	if isUnattended && sh.sys.counters.Actors.Load() < int64(sh.sys.policy.MaxActors) {
+// attendToFailedRefresh is for an account in use whose last refresh has not succeeded. Its actor must stay, because
+// only that knows whether callers may get an early retry. If there is none, a new one resolves an interrupted refresh
+// when it loads the record, which may be long before the schedule would wake it.
+func (sh *shard) attendToFailedRefresh(rec *model.Account) {
+	if rec.Claim == nil && rec.Schedule.Failures == 0 {
+		return
+	}
+	if v := sh.sys.views.of(rec.Ref); v != nil {
+		v.markUsed(time.Now())
+	} else if rec.Claim != nil && sh.sys.counters.Actors.Load() < int64(sh.sys.policy.MaxActors) {
 		sh.signal(rec.Ref, func(*account) {}, nil)
 	}
 }

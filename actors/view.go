@@ -12,7 +12,7 @@ import (
 // view is what others may know about an account's actor without sending it a message.
 type view struct {
 	narrow atomic.Pointer[narrow.View] // nil if there are no narrow tokens
-	// used is when the actor had its last message, or its narrow tokens were last read, as
+	// used is when the actor had its last message, or a read last needed its memory, as
 	// Unix seconds; it keeps the actor from being passivated.
 	used atomic.Int64
 	// busy and pending keep the actor in memory: it has work of its own, or messages that
@@ -21,6 +21,12 @@ type view struct {
 	pending atomic.Int64
 	// queued is set while a refresh waits for its permit.
 	queued atomic.Bool
+}
+
+func (v *view) markUsed(now time.Time) {
+	if sec := now.Unix(); v.used.Load() != sec {
+		v.used.Store(sec)
+	}
 }
 
 // views has the view of each account that has an actor.
@@ -39,9 +45,7 @@ func (s *views) narrow(ref model.Ref, now time.Time) *narrow.View {
 	if v == nil {
 		return nil
 	}
-	if sec := now.Unix(); v.used.Load() != sec {
-		v.used.Store(sec)
-	}
+	v.markUsed(now)
 	return v.narrow.Load()
 }
 
