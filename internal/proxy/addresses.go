@@ -140,6 +140,9 @@ func replaceAddresses(name, value string, by func(string) string) string {
 	// Others, such as Operation-Location, have only whole addresses. An origin alone, as in
 	// Access-Control-Allow-Origin, is not followed.
 	whole := func(address string) string {
+		if strings.Count(address, "/")+strings.Count(address, `\`) < 2 { // One precedes the host, and one the path.
+			return address
+		}
 		if u, err := parseLoosely(address); err == nil && u.Host != "" && u.Path != "" {
 			return by(address)
 		}

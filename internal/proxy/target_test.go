@@ -3,6 +3,8 @@ package proxy
 import (
 	"context"
 	"errors"
+	"fmt"
+	"math/rand/v2"
 	"net/url"
 	"testing"
 	"testing/synctest"
@@ -195,6 +197,31 @@ func TestAPathNeverGoesToAFurtherBaseInPlaceOfTheFirst(t *testing.T) {
 		}
 		if link := to.proxyURL("front", further); link != "front/"+whole {
 			t.Errorf("with %q, a link becomes %s", home, link)
+		}
+	}
+}
+
+func TestReusedAddressesAreThoseOfTheAccount(t *testing.T) {
+	entry := func(host string) *integration.Integration {
+		crm := catalog.Provider{APIBaseURL: "https://" + host + "/{region}/{realm}", URLVariables: map[string]string{"region": "eu"}}
+		crm.Facts = map[string]string{"realm": "realm"}
+		return &integration.Integration{ID: "crm", Entry: crm}
+	}
+	hosts := []string{"one.example", "two.example"}
+	integrations := []*integration.Integration{entry(hosts[0]), entry(hosts[1])}
+	o := &one{}
+	all := newTargets(Config{Accounts: o, Integrations: o})
+	rng := rand.New(rand.NewPCG(1, 2))
+	for generation := range uint64(500) {
+		host, region, realm := rng.IntN(2), fmt.Sprint(rng.IntN(2)), fmt.Sprint(rng.IntN(2))
+		o.integration = integrations[host]
+		o.account.Account = model.Account{Variables: map[string]string{"region": region}, Facts: map[string]string{"realm": realm}}
+		to, err := all.of(t.Context(), model.Ref{ID: fmt.Sprint(rng.IntN(3))}, accountVersion{generation: generation})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if want := "https://" + hosts[host] + "/" + region + "/" + realm; to.bases[0].String() != want {
+			t.Fatalf("the API is at %s, want %s", to.bases[0], want)
 		}
 	}
 }
