@@ -332,7 +332,7 @@ func BenchmarkFreshTokenInProcess(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	b.Run("snapshot", func(b *testing.B) {
+	b.Run("cache", func(b *testing.B) {
 		b.ReportAllocs()
 		for b.Loop() {
 			if _, err := x.core.Actors.Token(b.Context(), ref, 0); err != nil {

@@ -11,7 +11,6 @@ const (
 	Release1_1 Level = 7
 	Release1_2 Level = 8
 	Release1_3 Level = 9
-	Release1_4 Level = 10
 )
 
 // Patches is the level whose nodes can apply a log entry that has only the changed fields of a record. It has no
