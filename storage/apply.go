@@ -68,6 +68,7 @@ func (g *Group) Apply(entries []Command) ([]Result, error) {
 		return nil, fmt.Errorf("apply entries to group %d: %w", g.id, err)
 	}
 	g.grants.add(ap.granted)
+	g.db.reportRemovals(ap.removed)
 	g.applied.Store(&next)
 	return results, nil
 }
@@ -85,6 +86,8 @@ type applier struct {
 	changes tally  // of all entries
 	// granted are the grants of which a holder was written.
 	granted []uint64
+	// removed are the keys of the accounts that were deleted.
+	removed [][]byte
 	// uncounted is true if a range with accounts was deleted: they were not counted.
 	uncounted bool
 }
@@ -258,6 +261,9 @@ func (ap *applier) write(index uint64, b *Batch) error {
 	}
 	for _, k := range b.Deletes {
 		ap.delete(k)
+		if isAccount(k) {
+			ap.removed = append(ap.removed, k)
+		}
 	}
 	for _, p := range b.Puts {
 		ap.put(index, p)

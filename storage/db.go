@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/grantd/grantd/internal/cache"
+	"github.com/grantd/grantd/internal/model"
 )
 
 // DB is the store of a node. Its methods, and those of everything it returns, are safe
@@ -33,6 +34,8 @@ type DB struct {
 	synced  atomic.Uint64 // see Metrics.Syncs
 	reads   atomic.Uint64 // see Metrics.RecordReads
 	purging atomic.Bool   // see Purge
+
+	onRemoval atomic.Pointer[func(model.Ref)]
 
 	mu     sync.Mutex
 	groups map[uint16]*Group

@@ -29,3 +29,15 @@ func encodeRemoval(c *model.Change) ([]byte, error) {
 	}
 	return b.Encode()
 }
+
+// OnRemoval sets the function that is called when a replica has applied the removal of an account. It must not block.
+func (db *DB) OnRemoval(fn func(model.Ref)) { db.onRemoval.Store(&fn) }
+
+func (db *DB) reportRemovals(keys [][]byte) {
+	report := db.onRemoval.Load()
+	for _, key := range keys {
+		if ref, err := parseRef(key[1:]); err == nil && report != nil {
+			(*report)(ref)
+		}
+	}
+}

@@ -4,8 +4,10 @@ import (
 	"hash/maphash"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/grantd/grantd/internal/cache"
+	"github.com/grantd/grantd/internal/model"
 )
 
 // recentReads remembers which tokens each caller has got today. It has one entry for each pair of a caller and an
@@ -17,6 +19,9 @@ type recentReads struct {
 	mu    sync.Mutex
 	day   int64
 	pairs map[uint64]lastGenerations
+	// deletions counts how often an account or a tenant was deleted today, by the hash of its name. A new account of
+	// the same name counts its generations from 1 again.
+	deletions map[uint64]int
 }
 
 // lastGenerations has the low bits of the last two generations that a caller has got. Requests that overlap a refresh
@@ -32,10 +37,11 @@ const (
 
 var seed = maphash.MakeSeed()
 
-func dayOf(e *Entry) int64 { return e.At.Unix() / (24 * 60 * 60) }
+func dayOf(t time.Time) int64 { return t.Unix() / (24 * 60 * 60) }
 
 // pairOf returns a hash of the caller, the account and the day.
-func pairOf(e *Entry) uint64 {
+func (r *recentReads) pairOf(e *Entry) uint64 {
+	deletions := r.deletions[maphash.Comparable(seed, e.Ref())] + r.deletions[maphash.Comparable(seed, model.Ref{Tenant: e.Tenant})]
 	var generation uint64
 	if e.Narrowing != "" { // Many narrow tokens with the same description can be valid at once.
 		generation = e.Generation
@@ -44,16 +50,16 @@ func pairOf(e *Entry) uint64 {
 		request, tenant, account, user, key, subject, from, narrowing string
 		generation                                                    uint64
 		day                                                           int64
-		keyVersion                                                    int
-	}{e.Request, e.Tenant, e.Account, e.User, e.Key, e.Subject, e.From, e.Narrowing, generation, dayOf(e), e.KeyVersion})
+		keyVersion, deletions                                         int
+	}{e.Request, e.Tenant, e.Account, e.User, e.Key, e.Subject, e.From, e.Narrowing, generation, dayOf(e.At), e.KeyVersion, deletions})
 }
 
 // add remembers a read, and reports whether it is new.
 func (r *recentReads) add(e *Entry) (isNew bool) {
-	pair, generation := pairOf(e), uint32(e.Generation)
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.beginDay(dayOf(e))
+	r.beginDay(dayOf(e.At))
+	pair, generation := r.pairOf(e), uint32(e.Generation)
 	last, isKnown := r.pairs[pair]
 	switch {
 	case !isKnown:
@@ -76,6 +82,7 @@ func (r *recentReads) beginDay(day int64) {
 	if r.pairs == nil || !isCurrent {
 		r.day = day
 		r.pairs = make(map[uint64]lastGenerations)
+		r.deletions = make(map[uint64]int)
 	}
 }
 
@@ -94,5 +101,12 @@ func (r *recentReads) makeRoom() {
 func (r *recentReads) remove(e *Entry) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	delete(r.pairs, pairOf(e))
+	delete(r.pairs, r.pairOf(e))
+}
+
+func (r *recentReads) noteDeletion(ref model.Ref) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.beginDay(dayOf(time.Now()))
+	r.deletions[maphash.Comparable(seed, ref)]++
 }

@@ -109,6 +109,14 @@ func (r *Recorder) Took(e Entry) {
 	}
 }
 
+// NoteDeletion makes [Recorder.Took] treat a later account of the same name as a new one. A Ref without an ID stands
+// for all accounts of its tenant. NoteDeletion does not block.
+func (r *Recorder) NoteDeletion(ref model.Ref) {
+	if r != nil {
+		r.taken.noteDeletion(ref)
+	}
+}
+
 // Record records an entry. It does not block.
 func (r *Recorder) Record(e Entry) {
 	if r != nil {

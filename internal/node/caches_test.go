@@ -136,3 +136,21 @@ func TestNoCacheKeepsADeletedTenant(t *testing.T) {
 		}
 	})
 }
+
+func TestReadsOfARecreatedAccountAreAudited(t *testing.T) {
+	t.Parallel()
+	onOneAndThreeNodes(t, func(t *testing.T, alone bool) {
+		f := startFleet(t, alone, 2)
+		f.readAll()
+		accounts, before := f.Core("n1").Accounts(), f.work().auditEntries
+		_, err := accounts.Disconnect(t.Context(), f.refs[0], model.RevokeNever)
+		f.Must(err)
+		time.Sleep(5 * time.Second)
+		f.Must(accounts.Remove(t.Context(), f.refs[0]))
+		f.Must(f.Import(t.Context(), "n1", f.refs[0]))
+		f.readAll()
+		if got, want := f.work().auditEntries-before, 2*len(f.keys)*len(f.Names()); got != want {
+			t.Errorf("the reads have added %d entries, want %d for the new account alone", got, want)
+		}
+	})
+}

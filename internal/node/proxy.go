@@ -6,7 +6,6 @@ import (
 	"github.com/grantd/grantd/internal/config"
 	"github.com/grantd/grantd/internal/outgoing"
 	"github.com/grantd/grantd/internal/proxy"
-	"github.com/grantd/grantd/internal/registry/jobs"
 )
 
 // newProxy connects a proxy to the parts of the core. If transport is nil, the proxy makes its own from reach.
@@ -17,18 +16,6 @@ func (core *Core) newProxy(c config.Proxy, reach outgoing.Options, transport htt
 		Limits:     proxy.Limits{Requests: c.MaxRequests, Bytes: int64(c.MaxBytes), AnswerTimeout: c.AnswerTimeout},
 		OnResponse: core.metrics.Answered, OnAreaUsed: core.Usage.Note, OnCredentialAccepted: core.Actors.NoteUse, OnUnreachable: core.noteUnreachable,
 	})
-	core.Member.KV().OnChange(func(keys []string) { forgetDeletedTenants(p, keys) })
+	core.forgetDeleted(p)
 	return p
-}
-
-// forgetDeletedTenants gets the keys of the registry that have changed. nil stands for all.
-func forgetDeletedTenants(p *proxy.Proxy, keys []string) {
-	if keys == nil {
-		p.ForgetTenants(func(string) bool { return true })
-	}
-	for _, key := range keys {
-		if deleted, ok := jobs.TenantOfDeletion(key); ok {
-			p.ForgetTenants(func(tenant string) bool { return tenant == deleted })
-		}
-	}
 }

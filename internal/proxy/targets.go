@@ -46,10 +46,19 @@ func newTargets(c Config) *targets {
 	}
 }
 
-// ForgetTenants drops what the proxy has cached about the accounts of the tenants that match.
+// Forget drops what the proxy has cached about an account.
+func (p *Proxy) Forget(ref model.Ref) {
+	p.targets.all.Delete(ref)
+	p.targets.clearLatest()
+}
+
+// ForgetTenants is Forget for all accounts of the tenants that match.
 func (p *Proxy) ForgetTenants(matches func(tenant string) bool) {
-	ts := p.targets
-	ts.all.DeleteFunc(func(ref model.Ref) bool { return matches(ref.Tenant) })
+	p.targets.all.DeleteFunc(func(ref model.Ref) bool { return matches(ref.Tenant) })
+	p.targets.clearLatest()
+}
+
+func (ts *targets) clearLatest() {
 	ts.mu.Lock()
 	defer ts.mu.Unlock()
 	clear(ts.latest)

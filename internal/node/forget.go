@@ -1,0 +1,27 @@
+package node
+
+import (
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/proxy"
+	"github.com/grantd/grantd/internal/registry/jobs"
+)
+
+// forgetDeleted has the proxy and the audit log forget accounts when they are deleted. Only a shard's replicas see
+// the removal of an account, but all nodes see the deletion of a tenant.
+func (core *Core) forgetDeleted(p *proxy.Proxy) {
+	core.db.OnRemoval(func(ref model.Ref) {
+		p.Forget(ref)
+		core.Audit.NoteDeletion(ref)
+	})
+	core.Member.KV().OnChange(func(keys []string) {
+		if keys == nil { // A snapshot has replaced the registry.
+			p.ForgetTenants(func(string) bool { return true })
+		}
+		for _, key := range keys {
+			if deleted, ok := jobs.TenantOfDeletion(key); ok {
+				p.ForgetTenants(func(tenant string) bool { return tenant == deleted })
+				core.Audit.NoteDeletion(model.Ref{Tenant: deleted})
+			}
+		}
+	})
+}
