@@ -52,7 +52,7 @@ func WantsLookup(rec *model.Account, in *integration.Integration, answer *model.
 		}
 		return p.Lookups < promptLookups || since >= pause
 	case p.Known():
-		if in.UpdatedAt.Unix() > p.LookedUpAt.Unix() && LacksHolderID(p.IDs, in) {
+		if in.UpdatedAt.Unix() > p.LookedUpAt.Unix() && lacksHolderID(p, in) {
 			return true
 		}
 		if answer == nil || p.Lookups >= promptLookups {
@@ -65,14 +65,14 @@ func WantsLookup(rec *model.Account, in *integration.Integration, answer *model.
 	}
 }
 
-// LacksHolderID reports whether the entry identifies people by a holder_id from which the person has no id yet.
-func LacksHolderID(ids []model.HashedID, in *integration.Integration) bool {
+// lacksHolderID reports whether the entry identifies people by a holder_id from which the person has no id yet.
+func lacksHolderID(p model.Person, in *integration.Integration) bool {
 	path := profilerules.Of(&in.Entry).PersonPath()
 	if path == "" {
 		return false
 	}
 	source := model.HashIDs("", []model.PersonID{{Source: model.SourceAPI, Field: path}})[0]
-	return !slices.ContainsFunc(ids, source.SameSource)
+	return !slices.ContainsFunc(p.IDs, source.SameSource)
 }
 
 // requestMayNamePerson reports whether a request in which the entry locates the person is worth another try. A record

@@ -110,7 +110,7 @@ func TestAKindBorrowsFreeMemoryAndCannotEmptyTheOthers(t *testing.T) {
 
 func TestBudgetFollowsTheMemoryLimit(t *testing.T) {
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(1<<63 - 1))
-	if got := ProcessBudget().Limit(); got != DefaultBytes {
+	if got := ProcessBudget().Limit(); got > DefaultBytes || withoutLimit(1<<30) != 64<<20 {
 		t.Errorf("without a limit, the budget is %d", got)
 	}
 	const mib = 1 << 20

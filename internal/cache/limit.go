@@ -7,6 +7,8 @@ import (
 	"runtime/metrics"
 	"time"
 
+	"github.com/KimMachineGun/automemlimit/memlimit"
+
 	"github.com/grantd/grantd/internal/time/retry"
 )
 
@@ -28,13 +30,20 @@ func memoryLimit() (bytes int64, isSet bool) {
 	return bytes, bytes != math.MaxInt64
 }
 
-// ProcessBudget returns a budget of half of the memory limit, or of [DefaultBytes] if there is no limit.
+// ProcessBudget returns a budget of half of the memory limit, or of up to [DefaultBytes] if there is no limit.
 func ProcessBudget() *Budget {
 	if limit, isSet := memoryLimit(); isSet {
 		return NewBudget(max(limit/2, minBytes))
 	}
-	return NewBudget(DefaultBytes)
+	machine, err := memlimit.FromSystem()
+	if err != nil {
+		return NewBudget(DefaultBytes)
+	}
+	return NewBudget(withoutLimit(int64(machine)))
 }
+
+// withoutLimit returns the budget on a machine with some memory, of which other programs may need most.
+func withoutLimit(machineBytes int64) int64 { return min(max(machineBytes/16, minBytes), DefaultBytes) }
 
 // FollowMemoryLimit shrinks the budget while the rest of the process needs the memory, for example for thousands of
 // waiting callers, and restores it afterwards. It returns when ctx ends, or at once if there is no memory limit.
