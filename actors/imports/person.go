@@ -3,7 +3,7 @@ package imports
 import (
 	"slices"
 
-	"github.com/grantd/grantd/actors/protocol"
+	"github.com/grantd/grantd/internal/catalog/profilerules"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -26,21 +26,23 @@ func (im *Import) people() *comparison {
 	}
 	if c.isConsent && what.Profile != nil && im.previousKind == "" && (!c.moves || rec.Provider == im.Integration.Provider) {
 		c.known.holder = hashHolder(rec.Tenant, im.Holder.ID)
-		c.brought.holder = hashHolder(rec.Tenant, what.Profile.Holder.ID)
-		c.holderSourcesDiffer = im.holderSourcesDiffer(c.known.IDs)
+		id, isComparable := im.comparableHolderID()
+		c.brought.holder = hashHolder(rec.Tenant, id)
+		c.holderSourcesDiffer = !isComparable
 	}
 	return c
 }
 
-// holderSourcesDiffer reports whether holder_id is known to have changed since the account got its holder. Versions up to
-// 1.3.0 have not stored the holder's source, but one of the person's ids may be from the earlier path.
-func (im *Import) holderSourcesDiffer(knownIDs []model.HashedID) bool {
-	known, brought := im.Holder, im.What.Profile.Holder
-	if known.Source.Path != "" {
-		return known.Source.Differs(brought.Source)
+// comparableHolderID returns the id by which the consent's holder is compared with the account's. If holder_id has
+// changed, that is the id from the account's source. Nobody is accepted merely because that source has said nothing,
+// unless the operator has removed it.
+func (im *Import) comparableHolderID() (id string, isComparable bool) {
+	source, p := im.Holder.Source, im.What.Profile
+	if p.AtKnownSource.ID != "" && p.AtKnownSource.Source == source {
+		return p.AtKnownSource.ID, true
 	}
-	hasIDFromAPI := slices.ContainsFunc(knownIDs, func(id model.HashedID) bool { return id.Source == model.SourceAPI })
-	return known.ID != brought.ID && hasIDFromAPI && protocol.LacksHolderID(knownIDs, im.Integration)
+	isRemoved := source.Differs(p.Holder.Source) && profilerules.Of(&im.Integration.Entry).LacksEndpointFor(source.Path)
+	return p.Holder.ID, !isRemoved
 }
 
 func hashHolder(tenant, id string) model.HashedID {

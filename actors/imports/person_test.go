@@ -2,7 +2,6 @@ package imports
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -279,44 +278,35 @@ func TestWhichHoldersAreCompared(t *testing.T) {
 	}
 }
 
-func TestHoldersOfDifferentSourcesAreNotCompared(t *testing.T) {
-	holder := func(id, path, list string) model.Holder {
-		return model.Holder{ID: id, Source: model.HolderSource{Path: path, List: list}}
+func TestHoldersAreComparedAtTheAccountsSource(t *testing.T) {
+	at := func(path, id string) model.Holder {
+		return model.Holder{ID: id, Source: model.HolderSource{Path: path}}
 	}
+	var none model.Holder
 	released := model.Holder{ID: "1"} // as version 1.3.0 has stored it
 	for name, tc := range map[string]struct {
-		known, brought model.Holder
-		knownPath      string // in facts_request, from which the person has an id; the entry has request.id
-		want           likeness
+		known, brought, atKnownSource model.Holder
+		want                          likeness
 	}{
-		"one source":               {holder("1", "a", ""), holder("2", "a", ""), "", otherPerson},
-		"an alternative is added":  {holder("1", "a", ""), holder("2", "a", "a,b"), "", otherPerson},
-		"alternatives":             {holder("1", "a", "a,b"), holder("2", "b", "a,b"), "", otherPerson},
-		"another source":           {holder("1", "a", ""), holder("2", "b", ""), "", notCompared},
-		"equal by chance":          {holder("1", "a", ""), holder("1", "b", ""), "", notCompared},
-		"holder_id is removed":     {holder("1", "a", ""), model.Holder{}, "", notCompared},
-		"no source, no evidence":   {released, holder("2", "a", ""), "", otherPerson},
-		"no source, the same path": {released, holder("2", "a", ""), "request.id", otherPerson},
-		"no source, another path":  {released, holder("2", "a", ""), "request.email", notCompared},
-		"no source, the same id":   {released, holder("1", "a", ""), "", samePerson},
+		"one source":                  {at("a", "1"), at("a", "2"), none, otherPerson},
+		"a new source":                {at("a", "1"), at("b", "2"), at("a", "1"), samePerson},
+		"another person there":        {at("a", "1"), at("b", "2"), at("a", "3"), otherPerson},
+		"equal by chance":             {at("a", "1"), at("b", "1"), at("a", "3"), otherPerson},
+		"the old source says nothing": {at("a", "1"), at("b", "2"), at("a", ""), otherPerson},
+		"another source was read":     {at("a", "1"), at("b", "2"), at("c", "1"), otherPerson},
+		"the old endpoint is removed": {at("userinfo.id", "1"), at("b", "2"), none, notCompared},
+		"holder_id is removed":        {at("a", "1"), none, none, notCompared},
+		"no source, another id":       {released, at("a", "2"), none, otherPerson},
+		"no source, the same id":      {released, at("a", "1"), none, samePerson},
 	} {
 		s := sources{model.SourceHolder}
-		first, g := s.grant("ada"), s.grant("")
-		if tc.knownPath != "" {
-			first.PersonIDs = []model.PersonID{{Source: model.SourceAPI, Field: tc.knownPath, Value: "1"}}
-			g.PersonIDs = []model.PersonID{{Source: model.SourceAPI, Field: "request.id", Value: "2"}}
-		}
-		rec := s.connect(t, s.entry(), first)
-		g.Profile.Holder = tc.brought
+		rec, g := s.connect(t, s.entry(), s.grant("ada")), s.grant("")
+		g.Profile.Holder, g.Profile.AtKnownSource = tc.brought, tc.atKnownSource
 		im := importInto(rec, s.entry(), s.consentOf(g, "old", ""))
 		im.Holder = tc.known
 		if tc.brought.ID == "" {
 			im.Integration.Entry.HolderID = nil
 		}
-		// An edit, such as a new client secret, shows no change of holder_id.
-		im.Integration.Overrides = map[string]json.RawMessage{"holder_id": []byte(`["request.id"]`)}
-		im.Integration.UpdatedAt = rec.CreatedAt.Add(time.Hour)
-		im.Integration.Entry.FactsRequest = &catalog.FactsRequest{}
 		if got := im.people().result(); got != tc.want || im.IsUnverified() != (got == notCompared) {
 			t.Errorf("%s: got %d, want %d; unverified: %v", name, got, tc.want, im.IsUnverified())
 		}

@@ -9,6 +9,9 @@ import (
 // texts come from strangers. It is stored only in sealed form, see [Description]. The names in JSON are stored.
 type Profile struct {
 	Holder Holder `json:"holder,omitzero"`
+	// AtKnownSource is set at a reconnect after holder_id has changed. It has the new holder's id from the source that
+	// has named the account's holder. An account does not keep it.
+	AtKnownSource Holder `json:"at_known_source,omitzero"`
 	// Organisations has at most [MaxOrganisations] elements. Truncated is set if the provider named more.
 	Organisations []Organisation `json:"organisations,omitempty"`
 	Truncated     bool           `json:"truncated,omitempty"`
@@ -97,7 +100,7 @@ func (i *Import) Choose(id string) bool {
 		return false
 	}
 	i.Facts = MergeFacts(i.Facts, chosen.Facts)
-	i.Profile = &Profile{Holder: i.Profile.Holder, Organisations: []Organisation{chosen}, Chosen: true, Incomplete: i.Profile.Incomplete}
+	i.Profile = &Profile{Holder: i.Profile.Holder, AtKnownSource: i.Profile.AtKnownSource, Organisations: []Organisation{chosen}, Chosen: true, Incomplete: i.Profile.Incomplete}
 	return true
 }
 

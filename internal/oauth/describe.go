@@ -193,7 +193,7 @@ func needsUserinfo(reg Registration, g *model.Grant, e profile.Evidence, q inqui
 		return false
 	}
 	reads := func(sources ...[]string) bool { return len(profilerules.PathsIn(catalog.InUserinfo, sources...)) > 0 }
-	if reads(p.HolderID, p.HolderName, p.HolderEmail, p.OrganisationID, p.OrganisationName) {
+	if reads(p.HolderID, p.KnownHolderID(), p.HolderName, p.HolderEmail, p.OrganisationID, p.OrganisationName) {
 		return true
 	}
 	if q.isMachine || !asksForOpenID(reg, *g) || p.GrantHolder == catalog.HeldByOrganisation {

@@ -47,6 +47,7 @@ type Element struct {
 func Build(entry *catalog.Provider, e Evidence) (model.Profile, map[string]string) {
 	b := builder{entry, e}
 	holder := b.holder()
+	atKnownSource := b.atKnownSource(holder)
 	switch known := e.Known.Holder; {
 	case holder.Source.Differs(known.Source) && holder.ID != known.ID: // It may be the same person.
 		b.Known = e.Known.ForOtherHolder()
@@ -55,6 +56,7 @@ func Build(entry *catalog.Provider, e Evidence) (model.Profile, map[string]strin
 	}
 	p, elements := b.organisations()
 	p.Holder = holder
+	p.AtKnownSource = atKnownSource
 	if ListsOtherConsents(entry) {
 		p.Dropped = b.dropped(&p)
 	}
@@ -69,11 +71,25 @@ type builder struct {
 	Evidence
 }
 
-func (b *builder) holder() model.Holder {
-	var only Element
+// onlyElement is empty unless the answer to facts_request has exactly one.
+func (b *builder) onlyElement() Element {
 	if len(b.Elements) == 1 {
-		only = b.Elements[0]
+		return b.Elements[0]
 	}
+	return Element{}
+}
+
+// atKnownSource returns [model.Profile.AtKnownSource].
+func (b *builder) atKnownSource(holder model.Holder) model.Holder {
+	source := b.Known.Holder.Source
+	if !holder.Source.Differs(source) {
+		return model.Holder{}
+	}
+	return model.Holder{ID: b.read([]string{source.Path}, b.onlyElement(), cleanID), Source: source}
+}
+
+func (b *builder) holder() model.Holder {
+	only := b.onlyElement()
 	found := model.Holder{
 		Name:  b.read(profilerules.Of(b.entry).HolderNameSources(), only, cleanName),
 		Email: b.read(profilerules.Of(b.entry).HolderEmailSources(), only, cleanEmail),

@@ -64,7 +64,7 @@ func (r Rules) HasOwnSources() bool {
 
 // Paths returns the paths with a prefix that a profile is read from, including the defaults.
 func (r Rules) Paths(prefix string) []string {
-	return PathsIn(prefix, r.HolderID, r.HolderNameSources(), r.HolderEmailSources(), r.OrganisationID, r.OrganisationName, r.OrganisationConnection)
+	return PathsIn(prefix, r.HolderID, r.KnownHolderID(), r.HolderNameSources(), r.HolderEmailSources(), r.OrganisationID, r.OrganisationName, r.OrganisationConnection)
 }
 
 // PathsIn returns the paths of some sources that have a prefix.
@@ -82,6 +82,15 @@ func PathsIn(prefix string, sources ...[]string) (paths []string) {
 // NeedsRequest reports whether the profile is read from the answer to facts_request.
 func (r Rules) NeedsRequest() bool {
 	return r.FactsRequest != nil && len(r.Paths(catalog.InRequest))+len(r.Paths(catalog.InElement)) > 0
+}
+
+// LacksEndpointFor reports whether a source is in the answer to a request that the entry does not have.
+func (r Rules) LacksEndpointFor(source string) bool {
+	if strings.HasPrefix(source, catalog.InUserinfo) {
+		return r.UserinfoURL == "" && r.Issuer == ""
+	}
+	isInRequest := strings.HasPrefix(source, catalog.InRequest) || strings.HasPrefix(source, catalog.InElement)
+	return isInRequest && r.FactsRequest == nil
 }
 
 // PersonPath returns the path of the holder's id in the answer to facts_request, if the entry has no other source

@@ -5,16 +5,15 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/internal/connect"
-	"github.com/grantd/grantd/internal/model"
 )
 
 func withHolderID(sources string) string {
-	return strings.Replace(withHolderRequest, `"request.id"`, sources, 1)
+	return strings.Replace(withHolderRequest, `"request.id"`, sources, 1) + `,"holder_name":["request.sub"]`
 }
 
-func TestAChangeOfHolderIDLocksNobodyOut(t *testing.T) {
+func TestAChangeOfHolderIDLocksNobodyOutAndLetsNobodyIn(t *testing.T) {
 	t.Parallel()
-	all := []string{`"request.id"`, `"request.sub"`, `"request.sub","request.id"`, `"request.id","request.sub"`}
+	all := []string{`"answer.user"`, `"request.id"`, `"request.sub"`, `"request.sub","request.id"`, `"request.id","request.sub"`}
 	for _, before := range all {
 		for _, after := range all {
 			withPeople(t, before+" to "+after, serverHabits{}, withHolderID(before), func(_ *testing.T, r *people) {
@@ -25,12 +24,8 @@ func TestAChangeOfHolderIDLocksNobodyOut(t *testing.T) {
 				r.put("crm", "crm", withHolderID(after))
 				r.follow(linkFor("acme"), "ada", connect.OutcomeDone)
 				r.follow(linkFor("acme"), "bob", connect.OutcomeOtherIdentity)
-				if first, _, _ := strings.Cut(before, ","); strings.HasPrefix(after, first) {
-					r.follow(linkFor("globex"), "bob", connect.OutcomeOtherIdentity)
-					return
-				}
-				r.follow(linkFor("globex"), "bob", connect.OutcomeDone)
-				r.wantLine("globex", model.WhatReactivated, model.ReasonIdentityUnknown)
+				r.follow(linkFor("globex"), "bob", connect.OutcomeOtherIdentity)
+				r.follow(linkFor("globex"), "ada", connect.OutcomeDone)
 			})
 		}
 	}
