@@ -5,7 +5,6 @@ import (
 	"errors"
 	"time"
 
-	"github.com/grantd/grantd/cluster/consensus"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/retry"
 	"github.com/grantd/grantd/storage"
@@ -25,11 +24,13 @@ func (core *Core) startPreload(ctx context.Context) {
 	core.isPreloading.Store(true)
 	core.background.Go(func() {
 		defer core.isPreloading.Store(false)
-		for _, g := range core.host.Groups() {
-			if g.State().ID() == consensus.MetaGroup {
-				continue
+		for core.Member.RegistryCatchesUp() { // No keyset can be loaded before.
+			if !retry.Sleep(ctx, time.Second) {
+				return
 			}
-			if err := core.preloadShard(ctx, g.State()); err != nil {
+		}
+		for shard := range uint16(core.host.Shards()) { // Their raft groups may not be open yet.
+			if err := core.preloadShard(ctx, core.db.Group(shard)); err != nil {
 				core.log.Debug("the caches were not preloaded; reads will fill them", "err", err)
 				return
 			}
