@@ -10,7 +10,7 @@ type ProfileRules struct {
 	// `grant_holder: organisation`, `subject_field` does not count.
 	HolderID []string `field:"holder_id" topic:"profile" form:"profile_source" maxlen:"8" since:"1.2"`
 	// knownHolderID is no field of an entry; see [Provider.WithKnownHolderID].
-	knownHolderID []string
+	knownHolderID string
 
 	// Where grantd finds the holder's name.
 	//
@@ -98,9 +98,9 @@ func (p *Provider) WithKnownHolderID(source string) *Provider {
 		return p
 	}
 	with := *p
-	with.knownHolderID = []string{source}
+	with.knownHolderID = source
 	return &with
 }
 
-// KnownHolderID returns the source that [Provider.WithKnownHolderID] has added, if any.
-func (r *ProfileRules) KnownHolderID() []string { return r.knownHolderID }
+// KnownHolderID returns the source that [Provider.WithKnownHolderID] has added, which may be empty.
+func (r *ProfileRules) KnownHolderID() []string { return []string{r.knownHolderID} }
