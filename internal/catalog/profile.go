@@ -1,7 +1,5 @@
 package catalog
 
-import "slices"
-
 // ProfileRules are the fields that say where a provider names the holder of a credential and its organisations.
 type ProfileRules struct {
 	// Where grantd finds the provider's permanent id of the person who holds the credential.
@@ -9,8 +7,6 @@ type ProfileRules struct {
 	// Default: The id that `userinfo_subject_field`, an ID token or `subject_field` names, in this order. With
 	// `grant_holder: organisation`, `subject_field` does not count.
 	HolderID []string `field:"holder_id" topic:"profile" form:"profile_source" maxlen:"8" since:"1.2"`
-	// knownHolderID is no field of an entry; see [Provider.WithKnownHolderID].
-	knownHolderID string
 
 	// Where grantd finds the holder's name.
 	//
@@ -90,17 +86,3 @@ const (
 	InRequest       = "request." // the whole answer to facts_request
 	InElement       = "element." // each element of the list in that answer
 )
-
-// WithKnownHolderID returns the entry for a reconnect of an account whose holder's id is from a source, which may be
-// empty. That source is read too, so that the two people can be compared although holder_id has changed.
-func (p *Provider) WithKnownHolderID(source string) *Provider {
-	if source == "" || slices.Contains(p.HolderID, source) {
-		return p
-	}
-	with := *p
-	with.knownHolderID = source
-	return &with
-}
-
-// KnownHolderID returns the source that [Provider.WithKnownHolderID] has added, which may be empty.
-func (r *ProfileRules) KnownHolderID() []string { return []string{r.knownHolderID} }

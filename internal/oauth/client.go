@@ -233,7 +233,7 @@ func (c *Client) token(ctx context.Context, reg Registration, r tokenRequest) (m
 			g.IDToken = model.NewSecret(msg.fields.stringMember("id_token"))
 		}
 		if failure == nil && reg.Describes {
-			msg.describe(reg.Provider, &g)
+			msg.describe(reg, &g)
 		}
 		if failure == nil && reg.requiresDPoP() && !strings.EqualFold(g.TokenType, "DPoP") {
 			return model.Grant{RefreshToken: g.RefreshToken, RefreshExpiresIn: g.RefreshExpiresIn}, notBound(answer, g)

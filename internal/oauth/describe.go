@@ -62,7 +62,7 @@ func (c *Client) Describe(ctx context.Context, reg Registration, q model.Inquiry
 func readAccessToken(p *catalog.Provider, g *model.Grant) {
 	token, _ := json.Marshal(g.AccessToken.Reveal()) // text always encodes
 	m := message{fields: object{"access_token": token}}
-	g.Statements = m.fields.statements(p, catalog.InTokenAnswer, nil)
+	g.Statements = m.fields.statements(profilerules.Of(p), catalog.InTokenAnswer, nil)
 	g.Facts = m.facts(p)
 	m.subject(p, nil, g)
 }
@@ -85,6 +85,10 @@ func ProfileOf(reg Registration, g model.Grant) *model.Profile {
 	return g.Profile
 }
 
+func (reg Registration) profileRules() profilerules.Rules {
+	return profilerules.Of(reg.Provider).WithKnown(reg.Known.Holder)
+}
+
 // inquiry says what [Client.describe] finds out besides the profile, which [Registration.Describes] asks for.
 type inquiry struct {
 	person    bool // the ids of the person
@@ -99,7 +103,7 @@ func (c *Client) describe(ctx context.Context, reg Registration, g *model.Grant,
 	e := profile.Evidence{Facts: model.MergeFacts(reg.Facts, g.Facts), IsNew: q.isNew, Known: reg.Known, Choice: reg.Choice}
 	var failure *model.Failure
 	// The entry's API does not know the tokens of an operator's sandbox.
-	profileNeedsRequest := reg.Describes && profilerules.Of(p).NeedsRequest() && !hosts.TokenEndpointIsElsewhere(p)
+	profileNeedsRequest := reg.Describes && reg.profileRules().NeedsRequest() && !hosts.TokenEndpointIsElsewhere(p)
 	personPath := profilerules.Of(p).PersonPath()
 	personNeedsRequest := q.person && personPath != ""
 	if q.facts && factrules.Of(p).RequestsFacts() || profileNeedsRequest || personNeedsRequest {
@@ -193,7 +197,7 @@ func needsUserinfo(reg Registration, g *model.Grant, e profile.Evidence, q inqui
 		return false
 	}
 	reads := func(sources ...[]string) bool { return len(profilerules.PathsIn(catalog.InUserinfo, sources...)) > 0 }
-	if reads(p.HolderID, p.KnownHolderID(), p.HolderName, p.HolderEmail, p.OrganisationID, p.OrganisationName) {
+	if reads(p.HolderID, []string{reg.Known.Holder.Source.Path}, p.HolderName, p.HolderEmail, p.OrganisationID, p.OrganisationName) {
 		return true
 	}
 	if q.isMachine || !asksForOpenID(reg, *g) || p.GrantHolder == catalog.HeldByOrganisation {
@@ -216,7 +220,7 @@ func (c *Client) askUserinfoForProfile(ctx context.Context, reg Registration, g 
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
 	defer cancel()
 	if f, failed := errors.AsType[*model.Failure](c.discoverIdentityEndpoints(ctx, &reg)); failed {
-		noteUserinfo(g, reg.Provider, message{}, f)
+		noteUserinfo(g, reg.profileRules(), message{}, f)
 		g.PersonUnanswered = true
 		return
 	}
@@ -238,7 +242,7 @@ func (c *Client) askUserinfoForProfile(ctx context.Context, reg Registration, g 
 // only a failure that may pass, because any other says nothing about the token.
 func (c *Client) introspectForProfile(ctx context.Context, reg Registration, g *model.Grant) *model.Failure {
 	p := reg.Provider
-	if p.IntrospectionURL == "" || len(profilerules.Of(p).Paths(catalog.InIntrospection)) == 0 {
+	if p.IntrospectionURL == "" || len(reg.profileRules().Paths(catalog.InIntrospection)) == 0 {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
@@ -253,20 +257,21 @@ func (c *Client) introspectForProfile(ctx context.Context, reg Registration, g *
 
 // noteUserinfo adds the answer of the userinfo endpoint to a grant. A refusal for want of a scope is no failure,
 // because grantd adds no scope to learn a holder.
-func noteUserinfo(g *model.Grant, p *catalog.Provider, m message, f *model.Failure) {
+func noteUserinfo(g *model.Grant, rules profilerules.Rules, m message, f *model.Failure) {
 	g.Userinfo.Asked = true
 	switch {
 	case f == nil:
-		g.Statements = m.fields.statements(p, catalog.InUserinfo, g.Statements)
+		g.Statements = m.fields.statements(rules, catalog.InUserinfo, g.Statements)
 	case f.MayPass(), f.Status == http.StatusUnauthorized:
 		g.Userinfo.Failure = f
 	}
 }
 
 // describe adds what a token answer says for the profile to its grant, and the further secrets.
-func (m message) describe(p *catalog.Provider, g *model.Grant) {
+func (m message) describe(reg Registration, g *model.Grant) {
+	p := reg.Provider
 	if m.fields["id_token"] != nil || profilerules.Of(p).HasOwnSources() {
-		g.Statements = m.fields.statements(p, catalog.InTokenAnswer, nil)
+		g.Statements = m.fields.statements(reg.profileRules(), catalog.InTokenAnswer, nil)
 	}
 	plain := map[string]string{}
 	for name, path := range p.AnswerSecrets {
@@ -278,9 +283,9 @@ func (m message) describe(p *catalog.Provider, g *model.Grant) {
 }
 
 // statements returns the earlier statements together with those that the object has at the entry's paths with a prefix.
-func (o object) statements(p *catalog.Provider, prefix string, earlier model.Statements) model.Statements {
+func (o object) statements(rules profilerules.Rules, prefix string, earlier model.Statements) model.Statements {
 	found := model.Statements{}
-	for _, path := range profilerules.Of(p).Paths(prefix) {
+	for _, path := range rules.Paths(prefix) {
 		if s, ok := o.factAt(strings.TrimPrefix(path, prefix)); ok && s != "" {
 			found[path] = s
 		}

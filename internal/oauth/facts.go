@@ -106,7 +106,7 @@ func (c *Client) requestFacts(ctx context.Context, reg Registration, access mode
 		m = parse(answer.header, answer.body)
 	}
 	// TikTok's successes have a member error, and GraphQL has errors beside data.
-	hasProfile := answer.ok() && factrules.Of(reg.Provider).RequestServesOnlyProfile() && len(m.fields.statements(reg.Provider, catalog.InRequest, nil)) > 0
+	hasProfile := answer.ok() && factrules.Of(reg.Provider).RequestServesOnlyProfile() && len(m.fields.statements(reg.profileRules(), catalog.InRequest, nil)) > 0
 	if failure = classify(answer, m, reg.Provider, time.Now()); failure != nil && !hasProfile {
 		hideSecrets(failure, access, reg.ClientSecret)
 		return failure
@@ -148,7 +148,8 @@ func factsIn(body []byte, p *catalog.Provider, known map[string]string) map[stri
 // list nor an object where the entry expects one.
 func addFactsAnswer(e *profile.Evidence, p *catalog.Provider, body []byte) bool {
 	request := p.FactsRequest
-	e.Statements = objectOf(body).statements(p, catalog.InRequest, e.Statements)
+	rules := profilerules.Of(p).WithKnown(e.Known.Holder)
+	e.Statements = objectOf(body).statements(rules, catalog.InRequest, e.Statements)
 	list, isList, ok := elementsIn(body, request.ListPath)
 	if !ok {
 		return false
@@ -159,7 +160,7 @@ func addFactsAnswer(e *profile.Evidence, p *catalog.Provider, body []byte) bool 
 		matches := len(request.Match) == 0 || o.matches(request.Match, e.Facts)
 		isAssumed := !matches && len(list) == 1
 		e.Elements = append(e.Elements, profile.Element{
-			Statements: o.statements(p, catalog.InElement, nil), Facts: o.factsAt(request.Fields), OfGrant: matches || isAssumed, IsAssumed: isAssumed,
+			Statements: o.statements(rules, catalog.InElement, nil), Facts: o.factsAt(request.Fields), OfGrant: matches || isAssumed, IsAssumed: isAssumed,
 		})
 	}
 	return true

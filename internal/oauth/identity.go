@@ -166,7 +166,7 @@ func (c *Client) userinfo(ctx context.Context, reg Registration, g *model.Grant)
 	}
 	answer, m, failure := c.askUserinfo(ctx, reg, g.AccessToken)
 	if reg.Describes {
-		noteUserinfo(g, reg.Provider, m, failure)
+		noteUserinfo(g, reg.profileRules(), m, failure)
 	}
 	if failure != nil {
 		return who, nil, failure

@@ -59,7 +59,7 @@ func (c *Client) introspect(ctx context.Context, reg Registration, token model.S
 		in.ClientID, in.Username = m.fields.shortText("client_id"), m.fields.shortText("username")
 		in.Subject, in.TokenType = m.fields.shortText("sub"), m.fields.shortText("token_type")
 		in.Scopes = m.fields.scopes(reg.Provider)
-		in.Statements = m.fields.statements(reg.Provider, catalog.InIntrospection, nil)
+		in.Statements = m.fields.statements(reg.profileRules(), catalog.InIntrospection, nil)
 		exp, _ := m.fields.text("exp")
 		in.IssuedAt, in.ExpiresAt = m.fields.unixTime("iat"), timeIn(exp)
 		if now := time.Now(); in.ExpiresAt.IsZero() {

@@ -17,6 +17,8 @@ type Rules struct {
 	SubjectField string
 	GrantHolder  string
 	FactsRequest *catalog.FactsRequest
+
+	knownHolderID string
 }
 
 // Of returns that part of an entry, and shares its memory.
@@ -30,6 +32,13 @@ func Of(p *catalog.Provider) Rules {
 		GrantHolder:  p.GrantHolder,
 		FactsRequest: p.FactsRequest,
 	}
+}
+
+// WithKnown returns rules that also read the source which has named an account's holder. So two people can be compared
+// although holder_id has changed.
+func (r Rules) WithKnown(holder model.Holder) Rules {
+	r.knownHolderID = holder.Source.Path
+	return r
 }
 
 var (
@@ -64,7 +73,7 @@ func (r Rules) HasOwnSources() bool {
 
 // Paths returns the paths with a prefix that a profile is read from, including the defaults.
 func (r Rules) Paths(prefix string) []string {
-	return PathsIn(prefix, r.HolderID, r.KnownHolderID(), r.HolderNameSources(), r.HolderEmailSources(), r.OrganisationID, r.OrganisationName, r.OrganisationConnection)
+	return PathsIn(prefix, r.HolderID, []string{r.knownHolderID}, r.HolderNameSources(), r.HolderEmailSources(), r.OrganisationID, r.OrganisationName, r.OrganisationConnection)
 }
 
 // PathsIn returns the paths of some sources that have a prefix.

@@ -77,7 +77,6 @@ func (c *Client) grant(ctx context.Context, r model.AuthorizationRequest, ask fu
 	identify := c.grantIDSetter(ctx, r.Integration, reg)
 	reg.Reconnects = r.Reconnects
 	reg.Describes, reg.Known = true, r.Known
-	reg.Provider = reg.Provider.WithKnownHolderID(r.Known.Holder.Source.Path)
 	reg.IsOfOtherTenant = c.ofOtherTenant(r.Tenant, reg.Provider)
 	reg.Choice = c.choiceMode(&r)
 	g, err := ask(reg)
