@@ -24,10 +24,11 @@ type Cache[K comparable, V any] struct {
 }
 
 type entry[K comparable, V any] struct {
-	key     K
-	value   V
-	bytes   int32
-	wasRead uint32 // 1 if it was read since it was last a candidate; readers set it atomically
+	key   K
+	value V
+	bytes int32
+	// wasRead is 1 if the entry was read since it was last a candidate.
+	wasRead uint32 //nolint:modernize // Entries are moved, and an atomic.Uint32 must not be copied.
 }
 
 var seed = maphash.MakeSeed()

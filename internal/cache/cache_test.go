@@ -123,6 +123,7 @@ func TestBudgetFollowsTheMemoryLimit(t *testing.T) {
 			others := make([]byte, step.others*mib)
 			runtime.GC()
 			time.Sleep(2 * checkEvery)
+			synctest.Wait() // A check is due at this very moment.
 			runtime.KeepAlive(others)
 			afterShrinking := budget.Used() / mib
 			for key := range 110 {
