@@ -121,6 +121,7 @@ func TestBudgetFollowsTheMemoryLimit(t *testing.T) {
 		go budget.FollowMemoryLimit(t.Context())
 		for _, step := range []struct{ others, least, most int64 }{{0, 99, 100}, {40, 99, 100}, {110, 40, 50}, {190, 15, 16}, {0, 99, 100}} {
 			others := make([]byte, step.others*mib)
+			runtime.GC() // The budget ignores the first collection after it has shrunk.
 			runtime.GC()
 			time.Sleep(2 * checkEvery)
 			synctest.Wait() // A check is due at this very moment.

@@ -49,11 +49,17 @@ func withoutLimit(machineBytes int64) int64 { return min(max(machineBytes/16, mi
 // waiting callers, and restores it afterwards. It returns when ctx ends, or at once if there is no memory limit.
 func (b *Budget) FollowMemoryLimit(ctx context.Context) {
 	limit, isSet := memoryLimit()
-	var last memoryUse
+	var handled uint64 // the number of the last collection that says nothing new
 	for isSet && retry.Sleep(ctx, checkEvery) {
-		if use := readMemoryUse(); use.collections != last.collections {
-			last = use
-			b.fit(limit, use.live)
+		use := readMemoryUse()
+		if use.collections <= handled {
+			continue
+		}
+		handled = use.collections
+		usedBefore := b.Used()
+		b.fit(limit, use.live)
+		if b.Limit() < usedBefore { // A collection that is under way counts the evicted entries as live.
+			handled = readMemoryUse().collections + 1
 		}
 	}
 }
