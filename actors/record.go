@@ -76,6 +76,9 @@ func (a *account) commit(d *protocol.Draft) error {
 		change.Before = a.rec
 	}
 	a.past(d).RecordOwnToken()
+	if a.rec.ConnectionsAreBehind() && !change.Remove {
+		d.History = a.storedLines()
+	}
 	d.Finish()
 	if a.job != nil && a.job.scheduled && len(a.waiters) == 0 && a.view.pending.Load() <= 1 { // Nobody waits for it.
 		change.RoundSize = a.shard.sched.UnderWay()
@@ -110,6 +113,17 @@ func (a *account) commit(d *protocol.Draft) error {
 	a.shard.revoker.Schedule(change.Revoke...)
 	a.planReviewIfHeld()
 	return nil
+}
+
+// storedLines returns the account's history, or nothing if it cannot be read. That must not fail a write, whose tokens
+// may exist nowhere else.
+func (a *account) storedLines() []model.NumberedLine {
+	h, err := a.shard.store.History(a.ref, a.rec.HistoryNext, protocol.HistoryPage)
+	if err != nil {
+		a.sys.log.Warn("the history cannot be read, so the account's connection log has a gap", "account", a.ref.String(), "err", err)
+		return nil
+	}
+	return h.Lines
 }
 
 // settleUnknownWrite waits until the store can tell whether a write took effect: once a

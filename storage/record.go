@@ -15,7 +15,7 @@ import (
 
 // accountFields is the highest field number of AccountRecord. Fields with higher
 // numbers were written by a newer version and are kept (Put.KeepAbove).
-const accountFields = 89
+const accountFields = 92
 
 // observedKind precedes the kind of an observed account. Version 8f18aa65 and those before it refresh
 // and revoke only the kinds that they know, so they leave the account alone. They hand out its token.
@@ -119,6 +119,7 @@ func decodeAccount(ref model.Ref, v []byte) (model.Account, error) {
 	restsWithThisToken := p.RestingTokenExpiresAt != nil && moment(p.RestingTokenExpiresAt).Equal(a.Credential.ExpiresAt)
 	a.Schedule.Resting = restsWithThisToken && a.State == model.StateActive && !observed
 	a.Schedule.GrantCheck = model.GrantCheck{At: moment(p.GrantCheckAt), Generation: p.GrantCheckGeneration, Begun: p.GrantCheckBegun, Replaced: p.GrantCheckReplaced}
+	a.Connections = model.Connections{Entries: p.ConnectionEntries, GapUntil: moment(p.ConnectionsGapUntil), NextLine: p.ConnectionsNextLine}
 	a.Calls = decodeCalls(p.Calls, a.State)
 	a.Usability = decodeUsability(p)
 	a.Handover.DropOutdatedProgress()

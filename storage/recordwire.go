@@ -232,6 +232,9 @@ func (m *message) account(a *model.Account) {
 	m.number(87, a.Schedule.GrantCheck.Generation)
 	m.flag(88, a.Schedule.GrantCheck.Begun)
 	m.flag(89, a.Schedule.GrantCheck.Replaced)
+	m.bytes(90, a.Connections.Entries)
+	m.time(91, a.Connections.GapUntil)
+	m.number(92, a.Connections.NextLine)
 }
 
 func (m *message) otherGrants(g *model.OtherGrants) {

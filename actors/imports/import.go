@@ -187,6 +187,7 @@ func (im *Import) Apply() (taken bool, err error) {
 	if err := im.check(); err != nil {
 		return false, err
 	}
+	im.Arrival = protocol.Arrival{IsConsent: im.What.Reauthorise, IsOwnExchange: !im.Exchanged.IsZero()}
 	if im.Moves() {
 		return true, im.take()
 	}
@@ -239,6 +240,7 @@ func (im *Import) take() (err error) {
 	if err != nil {
 		return err
 	}
+	im.Arrival.IsOtherHolder = im.otherIdentity()
 	im.tell(repeated)
 	switch {
 	case observe:

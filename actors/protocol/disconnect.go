@@ -78,6 +78,7 @@ func ToRevoke(id string, rec model.Account, now time.Time) []model.Revocation {
 	rec = rec.Clone()
 	rec.Description = rec.CurrentDescription()
 	rec.Description.Secrets = nil
+	rec.Connections = model.Connections{}
 	if rec.Claim != nil { // its request may be under way, whatever became of earlier ones
 		rec.Claim.Uncertain = false
 	}

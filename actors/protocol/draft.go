@@ -23,6 +23,9 @@ type Draft struct {
 	Rec *model.Account
 	// Node and Attempt go into the lines of history, and Incident into the events that belong to it.
 	Node, Attempt, Incident string
+	Arrival                 Arrival
+	// History has the stored lines, newest first. It is needed only if [model.Account.ConnectionsAreBehind].
+	History []model.NumberedLine
 }
 
 // NewDraft returns a draft that changes nothing yet.
@@ -94,8 +97,8 @@ func (d *Draft) Reactivate(detail string) bool {
 	return true
 }
 
-// Finish drops from the record what the change has outdated, and derives whether callers can use the account.
-// The actor calls it before each commit.
+// Finish drops from the record what the change has outdated, and derives the connection log and whether callers can
+// use the account. The actor calls it before each commit.
 func (d *Draft) Finish() {
 	a := &d.After
 	if a.Handover.Observed || a.State == model.StateDisconnected {
@@ -116,4 +119,5 @@ func (d *Draft) Finish() {
 		a.Credential.AnnouncedExpiry = time.Time{} // It was about an earlier credential.
 	}
 	a.HistoryNext = d.Rec.HistoryNext + uint64(len(d.Lines))
+	d.updateConnections()
 }

@@ -220,6 +220,8 @@ func (f *filler) fillShard(ctx context.Context, g *backup.Offline) error {
 				return err
 			}
 			line := model.Line{At: a.CreatedAt, What: model.WhatCreated, Generation: a.Credential.Generation}
+			a.Connections.Add(model.ConnectionImported, line.At)
+			a.Connections.NextLine = 1
 			if entries[i], err = storage.Encode(model.Change{Ref: a.Ref, After: a, Lines: []model.Line{line}}); err != nil {
 				return err
 			}

@@ -77,6 +77,7 @@ type Account struct {
 	UpdatedAt time.Time
 	// HistoryNext is the number of the next line of history.
 	HistoryNext uint64
+	Connections Connections
 }
 
 // KnowsPerson reports whether another person would be noticed at a reconnect.
@@ -178,6 +179,7 @@ func (a Account) Clone() Account {
 	a.Description = a.Description.clone()
 	a.Schedule = a.Schedule.clone()
 	a.Imports = a.Imports.clone()
+	a.Connections.Entries = bytes.Clone(a.Connections.Entries)
 	if a.Calls != nil {
 		a.Calls = a.Calls.Clone()
 	}

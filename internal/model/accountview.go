@@ -14,6 +14,8 @@ type AccountView struct {
 	RemotePerson RemotePerson
 	// RemoteRefreshToken stands for the sealed refresh token in a record from another node.
 	RemoteRefreshToken RemoteRefreshToken
+	// RemoteConnections stands for Connections in a record from another node.
+	RemoteConnections *ConnectionLog
 }
 
 // RemoteRefreshToken is what another node has reported about the refresh token of an account.

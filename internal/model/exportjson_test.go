@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"reflect"
+	"strings"
 	"testing"
 
 	"github.com/grantd/grantd/internal/model"
@@ -23,7 +24,8 @@ func TestAnExportPageKeepsItsFormBetweenNodes(t *testing.T) {
 	}
 	for _, f := range modeltest.Fields(&page.Accounts[0]) {
 		inferred := f.Name == "Refusal.State" || f.Name == "Refusal.Reported" // They have no members of their own.
-		if f.Value.IsZero() && !inferred && f.Name != "Schedule.GrantCheck" { // An export does not need it.
+		notExported := f.Name == "Schedule.GrantCheck" || strings.HasPrefix(f.Name, "Connections.")
+		if f.Value.IsZero() && !inferred && !notExported {
 			t.Errorf("%s is not read", f.Name)
 		}
 	}

@@ -43,6 +43,7 @@ var ofCluster = map[string]string{
 	"Handover.AdoptedAt":           "an adoption under way is of this cluster",
 	"Claim":                        "it belongs to a node",
 	"HistoryNext":                  "the history stays",
+	"Connections":                  "like HistoryNext; the new log says from when it is complete",
 	"Restored":                     "it is about a backup of this cluster",
 	"UpdatedAt":                    "it is the time of the import",
 	"Calls":                        "they went through this cluster",

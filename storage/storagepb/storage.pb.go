@@ -593,8 +593,12 @@ type AccountRecord struct {
 	GrantCheckGeneration uint64                 `protobuf:"varint,87,opt,name=grant_check_generation,json=grantCheckGeneration,proto3" json:"grant_check_generation,omitempty"`
 	GrantCheckBegun      bool                   `protobuf:"varint,88,opt,name=grant_check_begun,json=grantCheckBegun,proto3" json:"grant_check_begun,omitempty"`
 	GrantCheckReplaced   bool                   `protobuf:"varint,89,opt,name=grant_check_replaced,json=grantCheckReplaced,proto3" json:"grant_check_replaced,omitempty"`
-	unknownFields        protoimpl.UnknownFields
-	sizeCache            protoimpl.SizeCache
+	// The next three fields are model.Connections.
+	ConnectionEntries   []byte                 `protobuf:"bytes,90,opt,name=connection_entries,json=connectionEntries,proto3" json:"connection_entries,omitempty"`
+	ConnectionsGapUntil *timestamppb.Timestamp `protobuf:"bytes,91,opt,name=connections_gap_until,json=connectionsGapUntil,proto3" json:"connections_gap_until,omitempty"`
+	ConnectionsNextLine uint64                 `protobuf:"varint,92,opt,name=connections_next_line,json=connectionsNextLine,proto3" json:"connections_next_line,omitempty"`
+	unknownFields       protoimpl.UnknownFields
+	sizeCache           protoimpl.SizeCache
 }
 
 func (x *AccountRecord) Reset() {
@@ -1234,6 +1238,27 @@ func (x *AccountRecord) GetGrantCheckReplaced() bool {
 		return x.GrantCheckReplaced
 	}
 	return false
+}
+
+func (x *AccountRecord) GetConnectionEntries() []byte {
+	if x != nil {
+		return x.ConnectionEntries
+	}
+	return nil
+}
+
+func (x *AccountRecord) GetConnectionsGapUntil() *timestamppb.Timestamp {
+	if x != nil {
+		return x.ConnectionsGapUntil
+	}
+	return nil
+}
+
+func (x *AccountRecord) GetConnectionsNextLine() uint64 {
+	if x != nil {
+		return x.ConnectionsNextLine
+	}
+	return 0
 }
 
 // UsabilityRecord is model.Usability, without the cause of its mark.
@@ -2443,7 +2468,7 @@ const file_storage_proto_rawDesc = "" +
 	"conf_index\x18\x03 \x01(\x04R\tconfIndex\x12\x12\n" +
 	"\x04conf\x18\x04 \x01(\fR\x04conf\x12\x16\n" +
 	"\x06counts\x18\x0f \x01(\x04R\x06counts\x12#\n" +
-	"\raccount_index\x18\t \x01(\x04R\faccountIndexJ\x04\b\x05\x10\x06J\x04\b\x06\x10\aJ\x04\b\b\x10\tJ\x04\b\r\x10\x0eJ\x04\b\x0e\x10\x0fJ\x04\b\a\x10\b\"\xa2\"\n" +
+	"\raccount_index\x18\t \x01(\x04R\faccountIndexJ\x04\b\x05\x10\x06J\x04\b\x06\x10\aJ\x04\b\b\x10\tJ\x04\b\r\x10\x0eJ\x04\b\x0e\x10\x0fJ\x04\b\a\x10\b\"\xd5#\n" +
 	"\rAccountRecord\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12 \n" +
 	"\vintegration\x18\x02 \x01(\tR\vintegration\x12\x1a\n" +
@@ -2545,7 +2570,10 @@ const file_storage_proto_rawDesc = "" +
 	"\x0egrant_check_at\x18V \x01(\v2\x1a.google.protobuf.TimestampR\fgrantCheckAt\x124\n" +
 	"\x16grant_check_generation\x18W \x01(\x04R\x14grantCheckGeneration\x12*\n" +
 	"\x11grant_check_begun\x18X \x01(\bR\x0fgrantCheckBegun\x120\n" +
-	"\x14grant_check_replaced\x18Y \x01(\bR\x12grantCheckReplaced\x1a<\n" +
+	"\x14grant_check_replaced\x18Y \x01(\bR\x12grantCheckReplaced\x12-\n" +
+	"\x12connection_entries\x18Z \x01(\fR\x11connectionEntries\x12N\n" +
+	"\x15connections_gap_until\x18[ \x01(\v2\x1a.google.protobuf.TimestampR\x13connectionsGapUntil\x122\n" +
+	"\x15connections_next_line\x18\\ \x01(\x04R\x13connectionsNextLine\x1a<\n" +
 	"\x0eVariablesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a8\n" +
@@ -2763,36 +2791,37 @@ var file_storage_proto_depIdxs = []int32{
 	24, // 31: grantd.storage.v1.AccountRecord.refusal_believed_at:type_name -> google.protobuf.Timestamp
 	22, // 32: grantd.storage.v1.AccountRecord.other_grants:type_name -> grantd.storage.v1.AccountRecord.OtherGrantsEntry
 	24, // 33: grantd.storage.v1.AccountRecord.grant_check_at:type_name -> google.protobuf.Timestamp
-	24, // 34: grantd.storage.v1.UsabilityRecord.since:type_name -> google.protobuf.Timestamp
-	24, // 35: grantd.storage.v1.UsabilityRecord.calls_since:type_name -> google.protobuf.Timestamp
-	24, // 36: grantd.storage.v1.UsabilityRecord.held_until:type_name -> google.protobuf.Timestamp
-	24, // 37: grantd.storage.v1.UsabilityRecord.recoveries_refill_at:type_name -> google.protobuf.Timestamp
-	9,  // 38: grantd.storage.v1.UsabilityRecord.refused_tokens:type_name -> grantd.storage.v1.RefusedTokenRecord
-	24, // 39: grantd.storage.v1.RefusedTokenRecord.first_at:type_name -> google.protobuf.Timestamp
-	24, // 40: grantd.storage.v1.RefusedTokenRecord.last_at:type_name -> google.protobuf.Timestamp
-	11, // 41: grantd.storage.v1.CallsRecord.failures:type_name -> grantd.storage.v1.CallFailureRecord
-	24, // 42: grantd.storage.v1.CallsRecord.since:type_name -> google.protobuf.Timestamp
-	24, // 43: grantd.storage.v1.CallsRecord.succeeded_at:type_name -> google.protobuf.Timestamp
-	24, // 44: grantd.storage.v1.CallsRecord.reset_at:type_name -> google.protobuf.Timestamp
-	24, // 45: grantd.storage.v1.CallsRecord.lines_refill_at:type_name -> google.protobuf.Timestamp
-	24, // 46: grantd.storage.v1.CallsRecord.follow_ups_refill_at:type_name -> google.protobuf.Timestamp
-	24, // 47: grantd.storage.v1.CallFailureRecord.first_at:type_name -> google.protobuf.Timestamp
-	24, // 48: grantd.storage.v1.CallFailureRecord.last_at:type_name -> google.protobuf.Timestamp
-	24, // 49: grantd.storage.v1.CallFailureRecord.ended_at:type_name -> google.protobuf.Timestamp
-	24, // 50: grantd.storage.v1.ClaimRecord.at:type_name -> google.protobuf.Timestamp
-	24, // 51: grantd.storage.v1.LineRecord.at:type_name -> google.protobuf.Timestamp
-	24, // 52: grantd.storage.v1.EventRecord.at:type_name -> google.protobuf.Timestamp
-	23, // 53: grantd.storage.v1.EventRecord.labels:type_name -> grantd.storage.v1.EventRecord.LabelsEntry
-	14, // 54: grantd.storage.v1.DeliveryRecord.event:type_name -> grantd.storage.v1.EventRecord
-	24, // 55: grantd.storage.v1.DeliveryRecord.first_at:type_name -> google.protobuf.Timestamp
-	24, // 56: grantd.storage.v1.DeliveryRecord.last_at:type_name -> google.protobuf.Timestamp
-	24, // 57: grantd.storage.v1.DeliveryRecord.next_at:type_name -> google.protobuf.Timestamp
-	24, // 58: grantd.storage.v1.RevocationRecord.since:type_name -> google.protobuf.Timestamp
-	59, // [59:59] is the sub-list for method output_type
-	59, // [59:59] is the sub-list for method input_type
-	59, // [59:59] is the sub-list for extension type_name
-	59, // [59:59] is the sub-list for extension extendee
-	0,  // [0:59] is the sub-list for field type_name
+	24, // 34: grantd.storage.v1.AccountRecord.connections_gap_until:type_name -> google.protobuf.Timestamp
+	24, // 35: grantd.storage.v1.UsabilityRecord.since:type_name -> google.protobuf.Timestamp
+	24, // 36: grantd.storage.v1.UsabilityRecord.calls_since:type_name -> google.protobuf.Timestamp
+	24, // 37: grantd.storage.v1.UsabilityRecord.held_until:type_name -> google.protobuf.Timestamp
+	24, // 38: grantd.storage.v1.UsabilityRecord.recoveries_refill_at:type_name -> google.protobuf.Timestamp
+	9,  // 39: grantd.storage.v1.UsabilityRecord.refused_tokens:type_name -> grantd.storage.v1.RefusedTokenRecord
+	24, // 40: grantd.storage.v1.RefusedTokenRecord.first_at:type_name -> google.protobuf.Timestamp
+	24, // 41: grantd.storage.v1.RefusedTokenRecord.last_at:type_name -> google.protobuf.Timestamp
+	11, // 42: grantd.storage.v1.CallsRecord.failures:type_name -> grantd.storage.v1.CallFailureRecord
+	24, // 43: grantd.storage.v1.CallsRecord.since:type_name -> google.protobuf.Timestamp
+	24, // 44: grantd.storage.v1.CallsRecord.succeeded_at:type_name -> google.protobuf.Timestamp
+	24, // 45: grantd.storage.v1.CallsRecord.reset_at:type_name -> google.protobuf.Timestamp
+	24, // 46: grantd.storage.v1.CallsRecord.lines_refill_at:type_name -> google.protobuf.Timestamp
+	24, // 47: grantd.storage.v1.CallsRecord.follow_ups_refill_at:type_name -> google.protobuf.Timestamp
+	24, // 48: grantd.storage.v1.CallFailureRecord.first_at:type_name -> google.protobuf.Timestamp
+	24, // 49: grantd.storage.v1.CallFailureRecord.last_at:type_name -> google.protobuf.Timestamp
+	24, // 50: grantd.storage.v1.CallFailureRecord.ended_at:type_name -> google.protobuf.Timestamp
+	24, // 51: grantd.storage.v1.ClaimRecord.at:type_name -> google.protobuf.Timestamp
+	24, // 52: grantd.storage.v1.LineRecord.at:type_name -> google.protobuf.Timestamp
+	24, // 53: grantd.storage.v1.EventRecord.at:type_name -> google.protobuf.Timestamp
+	23, // 54: grantd.storage.v1.EventRecord.labels:type_name -> grantd.storage.v1.EventRecord.LabelsEntry
+	14, // 55: grantd.storage.v1.DeliveryRecord.event:type_name -> grantd.storage.v1.EventRecord
+	24, // 56: grantd.storage.v1.DeliveryRecord.first_at:type_name -> google.protobuf.Timestamp
+	24, // 57: grantd.storage.v1.DeliveryRecord.last_at:type_name -> google.protobuf.Timestamp
+	24, // 58: grantd.storage.v1.DeliveryRecord.next_at:type_name -> google.protobuf.Timestamp
+	24, // 59: grantd.storage.v1.RevocationRecord.since:type_name -> google.protobuf.Timestamp
+	60, // [60:60] is the sub-list for method output_type
+	60, // [60:60] is the sub-list for method input_type
+	60, // [60:60] is the sub-list for extension type_name
+	60, // [60:60] is the sub-list for extension extendee
+	0,  // [0:60] is the sub-list for field type_name
 }
 
 func init() { file_storage_proto_init() }
