@@ -261,7 +261,19 @@ func accountOf(a *rpcpb.Account) wire.Account {
 		User: a.GetUser(), Labels: a.GetLabels(), LastCheck: lastCheckOf(a), Wait: waitOf(a.GetWait()), Resting: a.GetResting(), Incident: a.GetIncident(),
 		CallsFailingSince: at(a.GetCalls().GetFailingSince()), CallFailures: callFailuresOf(a.GetCalls()), Identity: a.GetIdentity(),
 		Holder: holderOf(a.GetHolder()), Organisations: organisationsOf(a), Unusable: unusableOf(a.GetUnusable()),
+		ConnectionLog: connectionLogOf(a.GetConnectionLog()),
 	}
+}
+
+func connectionLogOf(log *rpcpb.ConnectionLog) *wire.ConnectionLog {
+	if log == nil {
+		return nil
+	}
+	out := &wire.ConnectionLog{Entries: []wire.ConnectionEntry{}, Complete: log.GetComplete(), CompleteSince: at(log.GetCompleteSince())}
+	for _, e := range log.GetEntries() {
+		out.Entries = append(out.Entries, wire.ConnectionEntry{At: at(e.GetAt()), What: e.GetWhat()})
+	}
+	return out
 }
 
 func holderOf(h *rpcpb.Holder) *wire.Holder {

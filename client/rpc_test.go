@@ -91,7 +91,8 @@ func answers(_ context.Context, q *rpcpb.Request) *rpcpb.Response {
 		return &rpcpb.Response{Kind: &rpcpb.Response_Account{Account: &rpcpb.Account{Ref: q.GetRefresh().GetRef(), Generation: q.GetRefresh().GetStale() + 1, State: "active"}}}
 	case q.GetAccount() != nil:
 		return &rpcpb.Response{Kind: &rpcpb.Response_Account{Account: &rpcpb.Account{
-			Ref: q.GetAccount(), Generation: 7, Holder: &rpcpb.Holder{Email: "ada@acme.example"}, Organisations: []*rpcpb.Organisation{{Id: "T1"}},
+			ConnectionLog: &rpcpb.ConnectionLog{Entries: []*rpcpb.ConnectionEntry{{What: wire.ConnectionReconnected}}, Complete: true},
+			Ref:           q.GetAccount(), Generation: 7, Holder: &rpcpb.Holder{Email: "ada@acme.example"}, Organisations: []*rpcpb.Organisation{{Id: "T1"}},
 		}}}
 	case ref.GetId() == "dead":
 		return &rpcpb.Response{Kind: &rpcpb.Response_Error{Error: &rpcpb.Error{Code: rpcpb.Code_CODE_NEEDS_REAUTH, Unavailable: &rpcpb.Unavailable{Reason: "invalid_grant", RetryAfterMs: 1500, Cause: "backoff"}}}}
@@ -131,6 +132,8 @@ func TestRPCAnswersLikeHTTP(t *testing.T) {
 	}
 	if a, err := r.Account(t.Context(), "acme/crm"); err != nil || a.Generation != 7 || a.Holder.Email != "ada@acme.example" || a.Organisations[0].ID != "T1" {
 		t.Errorf("account %+v %v", a, err)
+	} else if log := a.ConnectionLog; !log.Complete || log.Entries[0].What != wire.ConnectionReconnected {
+		t.Errorf("connection log %+v", log)
 	}
 	var e *Error
 	if _, err := r.Token(t.Context(), "acme/dead", 0); !errors.As(err, &e) || e.Code != wire.CodeNeedsReauth || e.Status != 409 || e.Reason != "invalid_grant" || e.Cause != wire.CauseBackoff || e.RetryAfter != 1500*time.Millisecond {

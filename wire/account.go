@@ -100,7 +100,8 @@ type Account struct {
 	// When the account was created.
 	CreatedAt Time `json:"created_at"`
 	// When the account last changed.
-	UpdatedAt Time `json:"updated_at"`
+	UpdatedAt     Time           `json:"updated_at"`
+	ConnectionLog *ConnectionLog `json:"connection_log,omitempty"` // absent: not recorded yet, or an earlier version has answered
 	// Present if the account was restored from a backup. `waiting` means that its refresh token has not been
 	// tried yet. `unchecked` means that it has no refresh token to try. `live` means that the provider has
 	// issued a new token since the restore.

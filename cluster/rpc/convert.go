@@ -103,6 +103,7 @@ func toAccount(a model.AccountView) *rpcpb.Account {
 		RefusalBelievedAt: toTime(refusal.Retries.BelievedAt),
 		SealedProfile:     description.Profile, ProfileKeys: description.Keys,
 		HasRefreshToken: toHasRefreshToken(&a),
+		ConnectionLog:   toConnectionLog(a.ConnectionLog()),
 	}
 }
 
@@ -123,6 +124,7 @@ func fromAccount(a *rpcpb.Account) model.AccountView {
 		UserUnknown:        a != nil && a.User == nil,
 		RemotePerson:       fromIdentityStatus(a),
 		RemoteRefreshToken: fromHasRefreshToken(a),
+		RemoteConnections:  fromConnectionLog(a.GetConnectionLog()),
 	}
 }
 
@@ -213,6 +215,26 @@ func fromRecord(a *rpcpb.Account) model.Account {
 		Retries:          model.Retries{Since: fromTime(a.GetRetriesSince()), Last: a.GetLastRetry(), BelievedAt: fromTime(a.GetRefusalBelievedAt())},
 	})
 	return rec
+}
+
+func toConnectionLog(log *model.ConnectionLog) *rpcpb.ConnectionLog {
+	if log == nil {
+		return nil
+	}
+	entries := each(log.Entries, func(e model.ConnectionEntry) *rpcpb.ConnectionEntry {
+		return &rpcpb.ConnectionEntry{At: toTime(e.At), What: string(e.Kind)}
+	})
+	return &rpcpb.ConnectionLog{Entries: entries, Complete: log.Complete, CompleteSince: toTime(log.CompleteSince)}
+}
+
+func fromConnectionLog(log *rpcpb.ConnectionLog) *model.ConnectionLog {
+	if log == nil {
+		return nil
+	}
+	entries := each(log.GetEntries(), func(e *rpcpb.ConnectionEntry) model.ConnectionEntry {
+		return model.ConnectionEntry{At: fromTime(e.GetAt()), Kind: model.ConnectionKind(e.GetWhat())}
+	})
+	return &model.ConnectionLog{Entries: entries, Complete: log.GetComplete(), CompleteSince: fromTime(log.GetCompleteSince())}
 }
 
 func toUnusable(u model.Unusable) *rpcpb.Unusable {

@@ -135,7 +135,8 @@ var (
 
 func sample() model.AccountView {
 	wait := model.Wait{Work: model.WorkRefresh, Cause: model.CauseBackoff, Scope: model.ScopeAccount, Until: noon.Add(7)}
-	return model.AccountView{Wait: wait, Account: model.Account{
+	log := &model.ConnectionLog{Entries: []model.ConnectionEntry{{At: noon, Kind: model.ConnectionReconnected}}, CompleteSince: noon.Add(1)}
+	return model.AccountView{Wait: wait, RemoteConnections: log, Account: model.Account{
 		Ref: crm, DisplayName: "Acme Corp", Labels: map[string]string{"plan": "pro"}, Kind: model.KindOAuth2, Integration: "github", Provider: "gh", State: model.StateNeedsReauth, Reason: "invalid_grant",
 		CreatedAt: noon.Add(3), UpdatedAt: noon.Add(4), LastCheck: model.Check{At: noon.Add(5), Result: model.CheckRefused},
 		Variables: map[string]string{"shop": "acme"}, Facts: map[string]string{"realm_id": "7"},

@@ -203,7 +203,7 @@ func (x Fate_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Fate_State.Descriptor instead.
 func (Fate_State) EnumDescriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{38, 0}
+	return file_rpc_proto_rawDescGZIP(), []int{40, 0}
 }
 
 type Request struct {
@@ -3709,10 +3709,11 @@ type Account struct {
 	Unusable          *Unusable              `protobuf:"bytes,59,opt,name=unusable,proto3" json:"unusable,omitempty"`                                              // absent: callers can use the account, or the node does not know
 	RefusalBelievedAt *timestamppb.Timestamp `protobuf:"bytes,61,opt,name=refusal_believed_at,json=refusalBelievedAt,proto3" json:"refusal_believed_at,omitempty"` // when a refused retry ended the advice to wait for an incident
 	// For nodes only, which write receipts and reports. The ids are only those of a disconnected account.
-	OtherGrants     []byte `protobuf:"bytes,62,opt,name=other_grants,json=otherGrants,proto3" json:"other_grants,omitempty"` // JSON
-	GrantId         []byte `protobuf:"bytes,63,opt,name=grant_id,json=grantId,proto3" json:"grant_id,omitempty"`
-	WiderGrantId    []byte `protobuf:"bytes,64,opt,name=wider_grant_id,json=widerGrantId,proto3" json:"wider_grant_id,omitempty"`
-	HasRefreshToken *bool  `protobuf:"varint,65,opt,name=has_refresh_token,json=hasRefreshToken,proto3,oneof" json:"has_refresh_token,omitempty"` // for nodes only; absent: the node runs a release before 1.3.0
+	OtherGrants     []byte         `protobuf:"bytes,62,opt,name=other_grants,json=otherGrants,proto3" json:"other_grants,omitempty"` // JSON
+	GrantId         []byte         `protobuf:"bytes,63,opt,name=grant_id,json=grantId,proto3" json:"grant_id,omitempty"`
+	WiderGrantId    []byte         `protobuf:"bytes,64,opt,name=wider_grant_id,json=widerGrantId,proto3" json:"wider_grant_id,omitempty"`
+	HasRefreshToken *bool          `protobuf:"varint,65,opt,name=has_refresh_token,json=hasRefreshToken,proto3,oneof" json:"has_refresh_token,omitempty"` // for nodes only; absent: the node runs a release before 1.3.0
+	ConnectionLog   *ConnectionLog `protobuf:"bytes,66,opt,name=connection_log,json=connectionLog,proto3" json:"connection_log,omitempty"`                // absent: it is not recorded yet, or the node runs a release before 1.4.0
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -4153,6 +4154,127 @@ func (x *Account) GetHasRefreshToken() bool {
 	return false
 }
 
+func (x *Account) GetConnectionLog() *ConnectionLog {
+	if x != nil {
+		return x.ConnectionLog
+	}
+	return nil
+}
+
+// ConnectionLog is as in the HTTP API.
+type ConnectionLog struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Entries       []*ConnectionEntry     `protobuf:"bytes,1,rep,name=entries,proto3" json:"entries,omitempty"` // newest first
+	Complete      bool                   `protobuf:"varint,2,opt,name=complete,proto3" json:"complete,omitempty"`
+	CompleteSince *timestamppb.Timestamp `protobuf:"bytes,3,opt,name=complete_since,json=completeSince,proto3" json:"complete_since,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConnectionLog) Reset() {
+	*x = ConnectionLog{}
+	mi := &file_rpc_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConnectionLog) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConnectionLog) ProtoMessage() {}
+
+func (x *ConnectionLog) ProtoReflect() protoreflect.Message {
+	mi := &file_rpc_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConnectionLog.ProtoReflect.Descriptor instead.
+func (*ConnectionLog) Descriptor() ([]byte, []int) {
+	return file_rpc_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *ConnectionLog) GetEntries() []*ConnectionEntry {
+	if x != nil {
+		return x.Entries
+	}
+	return nil
+}
+
+func (x *ConnectionLog) GetComplete() bool {
+	if x != nil {
+		return x.Complete
+	}
+	return false
+}
+
+func (x *ConnectionLog) GetCompleteSince() *timestamppb.Timestamp {
+	if x != nil {
+		return x.CompleteSince
+	}
+	return nil
+}
+
+// ConnectionEntry is as in the HTTP API.
+type ConnectionEntry struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	At            *timestamppb.Timestamp `protobuf:"bytes,1,opt,name=at,proto3" json:"at,omitempty"`
+	What          string                 `protobuf:"bytes,2,opt,name=what,proto3" json:"what,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConnectionEntry) Reset() {
+	*x = ConnectionEntry{}
+	mi := &file_rpc_proto_msgTypes[25]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConnectionEntry) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConnectionEntry) ProtoMessage() {}
+
+func (x *ConnectionEntry) ProtoReflect() protoreflect.Message {
+	mi := &file_rpc_proto_msgTypes[25]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConnectionEntry.ProtoReflect.Descriptor instead.
+func (*ConnectionEntry) Descriptor() ([]byte, []int) {
+	return file_rpc_proto_rawDescGZIP(), []int{25}
+}
+
+func (x *ConnectionEntry) GetAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.At
+	}
+	return nil
+}
+
+func (x *ConnectionEntry) GetWhat() string {
+	if x != nil {
+		return x.What
+	}
+	return ""
+}
+
 // Holder is the person whose credential an account holds. Its values are those of the HTTP API.
 type Holder struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4165,7 +4287,7 @@ type Holder struct {
 
 func (x *Holder) Reset() {
 	*x = Holder{}
-	mi := &file_rpc_proto_msgTypes[24]
+	mi := &file_rpc_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4177,7 +4299,7 @@ func (x *Holder) String() string {
 func (*Holder) ProtoMessage() {}
 
 func (x *Holder) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[24]
+	mi := &file_rpc_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4190,7 +4312,7 @@ func (x *Holder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holder.ProtoReflect.Descriptor instead.
 func (*Holder) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{24}
+	return file_rpc_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Holder) GetId() string {
@@ -4227,7 +4349,7 @@ type Organisation struct {
 
 func (x *Organisation) Reset() {
 	*x = Organisation{}
-	mi := &file_rpc_proto_msgTypes[25]
+	mi := &file_rpc_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4239,7 +4361,7 @@ func (x *Organisation) String() string {
 func (*Organisation) ProtoMessage() {}
 
 func (x *Organisation) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[25]
+	mi := &file_rpc_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4252,7 +4374,7 @@ func (x *Organisation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Organisation.ProtoReflect.Descriptor instead.
 func (*Organisation) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{25}
+	return file_rpc_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Organisation) GetId() string {
@@ -4296,7 +4418,7 @@ type Wait struct {
 
 func (x *Wait) Reset() {
 	*x = Wait{}
-	mi := &file_rpc_proto_msgTypes[26]
+	mi := &file_rpc_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4308,7 +4430,7 @@ func (x *Wait) String() string {
 func (*Wait) ProtoMessage() {}
 
 func (x *Wait) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[26]
+	mi := &file_rpc_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4321,7 +4443,7 @@ func (x *Wait) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Wait.ProtoReflect.Descriptor instead.
 func (*Wait) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{26}
+	return file_rpc_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Wait) GetWork() string {
@@ -4363,7 +4485,7 @@ type HistoryRequest struct {
 
 func (x *HistoryRequest) Reset() {
 	*x = HistoryRequest{}
-	mi := &file_rpc_proto_msgTypes[27]
+	mi := &file_rpc_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4375,7 +4497,7 @@ func (x *HistoryRequest) String() string {
 func (*HistoryRequest) ProtoMessage() {}
 
 func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[27]
+	mi := &file_rpc_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4388,7 +4510,7 @@ func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryRequest.ProtoReflect.Descriptor instead.
 func (*HistoryRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{27}
+	return file_rpc_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *HistoryRequest) GetRef() *Ref {
@@ -4423,7 +4545,7 @@ type History struct {
 
 func (x *History) Reset() {
 	*x = History{}
-	mi := &file_rpc_proto_msgTypes[28]
+	mi := &file_rpc_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4435,7 +4557,7 @@ func (x *History) String() string {
 func (*History) ProtoMessage() {}
 
 func (x *History) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[28]
+	mi := &file_rpc_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4448,7 +4570,7 @@ func (x *History) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use History.ProtoReflect.Descriptor instead.
 func (*History) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{28}
+	return file_rpc_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *History) GetLines() []*Line {
@@ -4489,7 +4611,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_rpc_proto_msgTypes[29]
+	mi := &file_rpc_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4501,7 +4623,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[29]
+	mi := &file_rpc_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4514,7 +4636,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{29}
+	return file_rpc_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Line) GetNumber() uint64 {
@@ -4610,7 +4732,7 @@ type ListRequest struct {
 
 func (x *ListRequest) Reset() {
 	*x = ListRequest{}
-	mi := &file_rpc_proto_msgTypes[30]
+	mi := &file_rpc_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4622,7 +4744,7 @@ func (x *ListRequest) String() string {
 func (*ListRequest) ProtoMessage() {}
 
 func (x *ListRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[30]
+	mi := &file_rpc_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4635,7 +4757,7 @@ func (x *ListRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListRequest.ProtoReflect.Descriptor instead.
 func (*ListRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{30}
+	return file_rpc_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *ListRequest) GetTenant() string {
@@ -4783,7 +4905,7 @@ type Page struct {
 
 func (x *Page) Reset() {
 	*x = Page{}
-	mi := &file_rpc_proto_msgTypes[31]
+	mi := &file_rpc_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4795,7 +4917,7 @@ func (x *Page) String() string {
 func (*Page) ProtoMessage() {}
 
 func (x *Page) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[31]
+	mi := &file_rpc_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4808,7 +4930,7 @@ func (x *Page) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Page.ProtoReflect.Descriptor instead.
 func (*Page) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{31}
+	return file_rpc_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Page) GetAccounts() []*Account {
@@ -4838,7 +4960,7 @@ type ShardPageRequest struct {
 
 func (x *ShardPageRequest) Reset() {
 	*x = ShardPageRequest{}
-	mi := &file_rpc_proto_msgTypes[32]
+	mi := &file_rpc_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4850,7 +4972,7 @@ func (x *ShardPageRequest) String() string {
 func (*ShardPageRequest) ProtoMessage() {}
 
 func (x *ShardPageRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[32]
+	mi := &file_rpc_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4863,7 +4985,7 @@ func (x *ShardPageRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ShardPageRequest.ProtoReflect.Descriptor instead.
 func (*ShardPageRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{32}
+	return file_rpc_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *ShardPageRequest) GetShard() uint32 {
@@ -4912,7 +5034,7 @@ type DescribeRequest struct {
 
 func (x *DescribeRequest) Reset() {
 	*x = DescribeRequest{}
-	mi := &file_rpc_proto_msgTypes[33]
+	mi := &file_rpc_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4924,7 +5046,7 @@ func (x *DescribeRequest) String() string {
 func (*DescribeRequest) ProtoMessage() {}
 
 func (x *DescribeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[33]
+	mi := &file_rpc_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4937,7 +5059,7 @@ func (x *DescribeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeRequest.ProtoReflect.Descriptor instead.
 func (*DescribeRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{33}
+	return file_rpc_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *DescribeRequest) GetRef() *Ref {
@@ -4966,7 +5088,7 @@ type NoticeRequest struct {
 
 func (x *NoticeRequest) Reset() {
 	*x = NoticeRequest{}
-	mi := &file_rpc_proto_msgTypes[34]
+	mi := &file_rpc_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4978,7 +5100,7 @@ func (x *NoticeRequest) String() string {
 func (*NoticeRequest) ProtoMessage() {}
 
 func (x *NoticeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[34]
+	mi := &file_rpc_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4991,7 +5113,7 @@ func (x *NoticeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NoticeRequest.ProtoReflect.Descriptor instead.
 func (*NoticeRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{34}
+	return file_rpc_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *NoticeRequest) GetRef() *Ref {
@@ -5030,7 +5152,7 @@ type ReplacedRequest struct {
 
 func (x *ReplacedRequest) Reset() {
 	*x = ReplacedRequest{}
-	mi := &file_rpc_proto_msgTypes[35]
+	mi := &file_rpc_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5042,7 +5164,7 @@ func (x *ReplacedRequest) String() string {
 func (*ReplacedRequest) ProtoMessage() {}
 
 func (x *ReplacedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[35]
+	mi := &file_rpc_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5055,7 +5177,7 @@ func (x *ReplacedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplacedRequest.ProtoReflect.Descriptor instead.
 func (*ReplacedRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{35}
+	return file_rpc_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *ReplacedRequest) GetRef() *Ref {
@@ -5103,7 +5225,7 @@ type Noticed struct {
 
 func (x *Noticed) Reset() {
 	*x = Noticed{}
-	mi := &file_rpc_proto_msgTypes[36]
+	mi := &file_rpc_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5115,7 +5237,7 @@ func (x *Noticed) String() string {
 func (*Noticed) ProtoMessage() {}
 
 func (x *Noticed) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[36]
+	mi := &file_rpc_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5128,7 +5250,7 @@ func (x *Noticed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Noticed.ProtoReflect.Descriptor instead.
 func (*Noticed) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{36}
+	return file_rpc_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Noticed) GetResult() string {
@@ -5151,7 +5273,7 @@ type FateRequest struct {
 
 func (x *FateRequest) Reset() {
 	*x = FateRequest{}
-	mi := &file_rpc_proto_msgTypes[37]
+	mi := &file_rpc_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5163,7 +5285,7 @@ func (x *FateRequest) String() string {
 func (*FateRequest) ProtoMessage() {}
 
 func (x *FateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[37]
+	mi := &file_rpc_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5176,7 +5298,7 @@ func (x *FateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FateRequest.ProtoReflect.Descriptor instead.
 func (*FateRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{37}
+	return file_rpc_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *FateRequest) GetRef() *Ref {
@@ -5219,7 +5341,7 @@ type Fate struct {
 
 func (x *Fate) Reset() {
 	*x = Fate{}
-	mi := &file_rpc_proto_msgTypes[38]
+	mi := &file_rpc_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5231,7 +5353,7 @@ func (x *Fate) String() string {
 func (*Fate) ProtoMessage() {}
 
 func (x *Fate) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[38]
+	mi := &file_rpc_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5244,7 +5366,7 @@ func (x *Fate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fate.ProtoReflect.Descriptor instead.
 func (*Fate) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{38}
+	return file_rpc_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Fate) GetState() Fate_State {
@@ -5286,7 +5408,7 @@ type OfferRequest struct {
 
 func (x *OfferRequest) Reset() {
 	*x = OfferRequest{}
-	mi := &file_rpc_proto_msgTypes[39]
+	mi := &file_rpc_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5298,7 +5420,7 @@ func (x *OfferRequest) String() string {
 func (*OfferRequest) ProtoMessage() {}
 
 func (x *OfferRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[39]
+	mi := &file_rpc_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5311,7 +5433,7 @@ func (x *OfferRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferRequest.ProtoReflect.Descriptor instead.
 func (*OfferRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{39}
+	return file_rpc_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *OfferRequest) GetRef() *Ref {
@@ -5337,7 +5459,7 @@ type Taken struct {
 
 func (x *Taken) Reset() {
 	*x = Taken{}
-	mi := &file_rpc_proto_msgTypes[40]
+	mi := &file_rpc_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5349,7 +5471,7 @@ func (x *Taken) String() string {
 func (*Taken) ProtoMessage() {}
 
 func (x *Taken) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[40]
+	mi := &file_rpc_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5362,7 +5484,7 @@ func (x *Taken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Taken.ProtoReflect.Descriptor instead.
 func (*Taken) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{40}
+	return file_rpc_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Taken) GetTaken() bool {
@@ -5386,7 +5508,7 @@ type DisconnectRequest struct {
 
 func (x *DisconnectRequest) Reset() {
 	*x = DisconnectRequest{}
-	mi := &file_rpc_proto_msgTypes[41]
+	mi := &file_rpc_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5398,7 +5520,7 @@ func (x *DisconnectRequest) String() string {
 func (*DisconnectRequest) ProtoMessage() {}
 
 func (x *DisconnectRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[41]
+	mi := &file_rpc_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5411,7 +5533,7 @@ func (x *DisconnectRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DisconnectRequest.ProtoReflect.Descriptor instead.
 func (*DisconnectRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{41}
+	return file_rpc_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *DisconnectRequest) GetRef() *Ref {
@@ -5456,7 +5578,7 @@ type HandoverRequest struct {
 
 func (x *HandoverRequest) Reset() {
 	*x = HandoverRequest{}
-	mi := &file_rpc_proto_msgTypes[42]
+	mi := &file_rpc_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5468,7 +5590,7 @@ func (x *HandoverRequest) String() string {
 func (*HandoverRequest) ProtoMessage() {}
 
 func (x *HandoverRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[42]
+	mi := &file_rpc_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5481,7 +5603,7 @@ func (x *HandoverRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandoverRequest.ProtoReflect.Descriptor instead.
 func (*HandoverRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{42}
+	return file_rpc_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *HandoverRequest) GetRef() *Ref {
@@ -5530,7 +5652,7 @@ type AdoptRequest struct {
 
 func (x *AdoptRequest) Reset() {
 	*x = AdoptRequest{}
-	mi := &file_rpc_proto_msgTypes[43]
+	mi := &file_rpc_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5542,7 +5664,7 @@ func (x *AdoptRequest) String() string {
 func (*AdoptRequest) ProtoMessage() {}
 
 func (x *AdoptRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[43]
+	mi := &file_rpc_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5555,7 +5677,7 @@ func (x *AdoptRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AdoptRequest.ProtoReflect.Descriptor instead.
 func (*AdoptRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{43}
+	return file_rpc_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *AdoptRequest) GetRef() *Ref {
@@ -5583,7 +5705,7 @@ type RenameRequest struct {
 
 func (x *RenameRequest) Reset() {
 	*x = RenameRequest{}
-	mi := &file_rpc_proto_msgTypes[44]
+	mi := &file_rpc_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5595,7 +5717,7 @@ func (x *RenameRequest) String() string {
 func (*RenameRequest) ProtoMessage() {}
 
 func (x *RenameRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[44]
+	mi := &file_rpc_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5608,7 +5730,7 @@ func (x *RenameRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenameRequest.ProtoReflect.Descriptor instead.
 func (*RenameRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{44}
+	return file_rpc_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *RenameRequest) GetRef() *Ref {
@@ -5639,7 +5761,7 @@ type EditRequest struct {
 
 func (x *EditRequest) Reset() {
 	*x = EditRequest{}
-	mi := &file_rpc_proto_msgTypes[45]
+	mi := &file_rpc_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5651,7 +5773,7 @@ func (x *EditRequest) String() string {
 func (*EditRequest) ProtoMessage() {}
 
 func (x *EditRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[45]
+	mi := &file_rpc_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5664,7 +5786,7 @@ func (x *EditRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EditRequest.ProtoReflect.Descriptor instead.
 func (*EditRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{45}
+	return file_rpc_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *EditRequest) GetRef() *Ref {
@@ -5722,7 +5844,7 @@ type HoldersRequest struct {
 
 func (x *HoldersRequest) Reset() {
 	*x = HoldersRequest{}
-	mi := &file_rpc_proto_msgTypes[46]
+	mi := &file_rpc_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5734,7 +5856,7 @@ func (x *HoldersRequest) String() string {
 func (*HoldersRequest) ProtoMessage() {}
 
 func (x *HoldersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[46]
+	mi := &file_rpc_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5747,7 +5869,7 @@ func (x *HoldersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HoldersRequest.ProtoReflect.Descriptor instead.
 func (*HoldersRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{46}
+	return file_rpc_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *HoldersRequest) GetShard() uint32 {
@@ -5816,7 +5938,7 @@ type Holders struct {
 
 func (x *Holders) Reset() {
 	*x = Holders{}
-	mi := &file_rpc_proto_msgTypes[47]
+	mi := &file_rpc_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5828,7 +5950,7 @@ func (x *Holders) String() string {
 func (*Holders) ProtoMessage() {}
 
 func (x *Holders) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[47]
+	mi := &file_rpc_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5841,7 +5963,7 @@ func (x *Holders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holders.ProtoReflect.Descriptor instead.
 func (*Holders) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{47}
+	return file_rpc_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Holders) GetCount() uint32 {
@@ -5869,7 +5991,7 @@ type UsersRequest struct {
 
 func (x *UsersRequest) Reset() {
 	*x = UsersRequest{}
-	mi := &file_rpc_proto_msgTypes[48]
+	mi := &file_rpc_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5881,7 +6003,7 @@ func (x *UsersRequest) String() string {
 func (*UsersRequest) ProtoMessage() {}
 
 func (x *UsersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[48]
+	mi := &file_rpc_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5894,7 +6016,7 @@ func (x *UsersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UsersRequest.ProtoReflect.Descriptor instead.
 func (*UsersRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{48}
+	return file_rpc_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *UsersRequest) GetShard() uint32 {
@@ -5920,7 +6042,7 @@ type Users struct {
 
 func (x *Users) Reset() {
 	*x = Users{}
-	mi := &file_rpc_proto_msgTypes[49]
+	mi := &file_rpc_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5932,7 +6054,7 @@ func (x *Users) String() string {
 func (*Users) ProtoMessage() {}
 
 func (x *Users) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[49]
+	mi := &file_rpc_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5945,7 +6067,7 @@ func (x *Users) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Users.ProtoReflect.Descriptor instead.
 func (*Users) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{49}
+	return file_rpc_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Users) GetCount() uint32 {
@@ -5968,7 +6090,7 @@ type HandoutRequest struct {
 
 func (x *HandoutRequest) Reset() {
 	*x = HandoutRequest{}
-	mi := &file_rpc_proto_msgTypes[50]
+	mi := &file_rpc_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5980,7 +6102,7 @@ func (x *HandoutRequest) String() string {
 func (*HandoutRequest) ProtoMessage() {}
 
 func (x *HandoutRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[50]
+	mi := &file_rpc_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5993,7 +6115,7 @@ func (x *HandoutRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandoutRequest.ProtoReflect.Descriptor instead.
 func (*HandoutRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{50}
+	return file_rpc_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *HandoutRequest) GetRef() *Ref {
@@ -6037,7 +6159,7 @@ type LinkEndRequest struct {
 
 func (x *LinkEndRequest) Reset() {
 	*x = LinkEndRequest{}
-	mi := &file_rpc_proto_msgTypes[51]
+	mi := &file_rpc_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6049,7 +6171,7 @@ func (x *LinkEndRequest) String() string {
 func (*LinkEndRequest) ProtoMessage() {}
 
 func (x *LinkEndRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[51]
+	mi := &file_rpc_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6062,7 +6184,7 @@ func (x *LinkEndRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkEndRequest.ProtoReflect.Descriptor instead.
 func (*LinkEndRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{51}
+	return file_rpc_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *LinkEndRequest) GetRef() *Ref {
@@ -6106,7 +6228,7 @@ type ScopeRefusalRequest struct {
 
 func (x *ScopeRefusalRequest) Reset() {
 	*x = ScopeRefusalRequest{}
-	mi := &file_rpc_proto_msgTypes[52]
+	mi := &file_rpc_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6118,7 +6240,7 @@ func (x *ScopeRefusalRequest) String() string {
 func (*ScopeRefusalRequest) ProtoMessage() {}
 
 func (x *ScopeRefusalRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[52]
+	mi := &file_rpc_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6131,7 +6253,7 @@ func (x *ScopeRefusalRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScopeRefusalRequest.ProtoReflect.Descriptor instead.
 func (*ScopeRefusalRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{52}
+	return file_rpc_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *ScopeRefusalRequest) GetRef() *Ref {
@@ -6166,7 +6288,7 @@ type CallsRequest struct {
 
 func (x *CallsRequest) Reset() {
 	*x = CallsRequest{}
-	mi := &file_rpc_proto_msgTypes[53]
+	mi := &file_rpc_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6178,7 +6300,7 @@ func (x *CallsRequest) String() string {
 func (*CallsRequest) ProtoMessage() {}
 
 func (x *CallsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[53]
+	mi := &file_rpc_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6191,7 +6313,7 @@ func (x *CallsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallsRequest.ProtoReflect.Descriptor instead.
 func (*CallsRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{53}
+	return file_rpc_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *CallsRequest) GetRef() *Ref {
@@ -6223,7 +6345,7 @@ type Calls struct {
 
 func (x *Calls) Reset() {
 	*x = Calls{}
-	mi := &file_rpc_proto_msgTypes[54]
+	mi := &file_rpc_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6235,7 +6357,7 @@ func (x *Calls) String() string {
 func (*Calls) ProtoMessage() {}
 
 func (x *Calls) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[54]
+	mi := &file_rpc_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6248,7 +6370,7 @@ func (x *Calls) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Calls.ProtoReflect.Descriptor instead.
 func (*Calls) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{54}
+	return file_rpc_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Calls) GetFailures() []*CallFailure {
@@ -6304,7 +6426,7 @@ type CallFailure struct {
 
 func (x *CallFailure) Reset() {
 	*x = CallFailure{}
-	mi := &file_rpc_proto_msgTypes[55]
+	mi := &file_rpc_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6316,7 +6438,7 @@ func (x *CallFailure) String() string {
 func (*CallFailure) ProtoMessage() {}
 
 func (x *CallFailure) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[55]
+	mi := &file_rpc_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6329,7 +6451,7 @@ func (x *CallFailure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallFailure.ProtoReflect.Descriptor instead.
 func (*CallFailure) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{55}
+	return file_rpc_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *CallFailure) GetStatus() uint32 {
@@ -6408,7 +6530,7 @@ type Unusable struct {
 
 func (x *Unusable) Reset() {
 	*x = Unusable{}
-	mi := &file_rpc_proto_msgTypes[56]
+	mi := &file_rpc_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6420,7 +6542,7 @@ func (x *Unusable) String() string {
 func (*Unusable) ProtoMessage() {}
 
 func (x *Unusable) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[56]
+	mi := &file_rpc_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6433,7 +6555,7 @@ func (x *Unusable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unusable.ProtoReflect.Descriptor instead.
 func (*Unusable) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{56}
+	return file_rpc_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Unusable) GetCause() string {
@@ -6472,7 +6594,7 @@ type Noted struct {
 
 func (x *Noted) Reset() {
 	*x = Noted{}
-	mi := &file_rpc_proto_msgTypes[57]
+	mi := &file_rpc_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6484,7 +6606,7 @@ func (x *Noted) String() string {
 func (*Noted) ProtoMessage() {}
 
 func (x *Noted) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[57]
+	mi := &file_rpc_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6497,7 +6619,7 @@ func (x *Noted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Noted.ProtoReflect.Descriptor instead.
 func (*Noted) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{57}
+	return file_rpc_proto_rawDescGZIP(), []int{59}
 }
 
 type PutRequest struct {
@@ -6511,7 +6633,7 @@ type PutRequest struct {
 
 func (x *PutRequest) Reset() {
 	*x = PutRequest{}
-	mi := &file_rpc_proto_msgTypes[58]
+	mi := &file_rpc_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6523,7 +6645,7 @@ func (x *PutRequest) String() string {
 func (*PutRequest) ProtoMessage() {}
 
 func (x *PutRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[58]
+	mi := &file_rpc_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6536,7 +6658,7 @@ func (x *PutRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutRequest.ProtoReflect.Descriptor instead.
 func (*PutRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{58}
+	return file_rpc_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *PutRequest) GetKey() string {
@@ -6572,7 +6694,7 @@ type TellRequest struct {
 
 func (x *TellRequest) Reset() {
 	*x = TellRequest{}
-	mi := &file_rpc_proto_msgTypes[59]
+	mi := &file_rpc_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6584,7 +6706,7 @@ func (x *TellRequest) String() string {
 func (*TellRequest) ProtoMessage() {}
 
 func (x *TellRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[59]
+	mi := &file_rpc_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6597,7 +6719,7 @@ func (x *TellRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TellRequest.ProtoReflect.Descriptor instead.
 func (*TellRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{59}
+	return file_rpc_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *TellRequest) GetPut() *PutRequest {
@@ -6642,7 +6764,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_rpc_proto_msgTypes[60]
+	mi := &file_rpc_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6654,7 +6776,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[60]
+	mi := &file_rpc_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6667,7 +6789,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{60}
+	return file_rpc_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Event) GetId() string {
@@ -6804,7 +6926,7 @@ type OutboxRequest struct {
 
 func (x *OutboxRequest) Reset() {
 	*x = OutboxRequest{}
-	mi := &file_rpc_proto_msgTypes[61]
+	mi := &file_rpc_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6816,7 +6938,7 @@ func (x *OutboxRequest) String() string {
 func (*OutboxRequest) ProtoMessage() {}
 
 func (x *OutboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[61]
+	mi := &file_rpc_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6829,7 +6951,7 @@ func (x *OutboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutboxRequest.ProtoReflect.Descriptor instead.
 func (*OutboxRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{61}
+	return file_rpc_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *OutboxRequest) GetGroup() uint32 {
@@ -6871,7 +6993,7 @@ type Outbox struct {
 
 func (x *Outbox) Reset() {
 	*x = Outbox{}
-	mi := &file_rpc_proto_msgTypes[62]
+	mi := &file_rpc_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6883,7 +7005,7 @@ func (x *Outbox) String() string {
 func (*Outbox) ProtoMessage() {}
 
 func (x *Outbox) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[62]
+	mi := &file_rpc_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6896,7 +7018,7 @@ func (x *Outbox) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outbox.ProtoReflect.Descriptor instead.
 func (*Outbox) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{62}
+	return file_rpc_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Outbox) GetFirst() uint64 {
@@ -6931,7 +7053,7 @@ type StoredEvent struct {
 
 func (x *StoredEvent) Reset() {
 	*x = StoredEvent{}
-	mi := &file_rpc_proto_msgTypes[63]
+	mi := &file_rpc_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6943,7 +7065,7 @@ func (x *StoredEvent) String() string {
 func (*StoredEvent) ProtoMessage() {}
 
 func (x *StoredEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[63]
+	mi := &file_rpc_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6956,7 +7078,7 @@ func (x *StoredEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StoredEvent.ProtoReflect.Descriptor instead.
 func (*StoredEvent) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{63}
+	return file_rpc_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *StoredEvent) GetPosition() uint64 {
@@ -6992,7 +7114,7 @@ type DeliveriesRequest struct {
 
 func (x *DeliveriesRequest) Reset() {
 	*x = DeliveriesRequest{}
-	mi := &file_rpc_proto_msgTypes[64]
+	mi := &file_rpc_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7004,7 +7126,7 @@ func (x *DeliveriesRequest) String() string {
 func (*DeliveriesRequest) ProtoMessage() {}
 
 func (x *DeliveriesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[64]
+	mi := &file_rpc_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7017,7 +7139,7 @@ func (x *DeliveriesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeliveriesRequest.ProtoReflect.Descriptor instead.
 func (*DeliveriesRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{64}
+	return file_rpc_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *DeliveriesRequest) GetGroup() uint32 {
@@ -7043,7 +7165,7 @@ type Deliveries struct {
 
 func (x *Deliveries) Reset() {
 	*x = Deliveries{}
-	mi := &file_rpc_proto_msgTypes[65]
+	mi := &file_rpc_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7055,7 +7177,7 @@ func (x *Deliveries) String() string {
 func (*Deliveries) ProtoMessage() {}
 
 func (x *Deliveries) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[65]
+	mi := &file_rpc_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7068,7 +7190,7 @@ func (x *Deliveries) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Deliveries.ProtoReflect.Descriptor instead.
 func (*Deliveries) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{65}
+	return file_rpc_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Deliveries) GetAnswer() []byte {
@@ -7089,7 +7211,7 @@ type SealedRequest struct {
 
 func (x *SealedRequest) Reset() {
 	*x = SealedRequest{}
-	mi := &file_rpc_proto_msgTypes[66]
+	mi := &file_rpc_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7101,7 +7223,7 @@ func (x *SealedRequest) String() string {
 func (*SealedRequest) ProtoMessage() {}
 
 func (x *SealedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[66]
+	mi := &file_rpc_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7114,7 +7236,7 @@ func (x *SealedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SealedRequest.ProtoReflect.Descriptor instead.
 func (*SealedRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{66}
+	return file_rpc_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *SealedRequest) GetQuery() []byte {
@@ -7133,7 +7255,7 @@ type Sealed struct {
 
 func (x *Sealed) Reset() {
 	*x = Sealed{}
-	mi := &file_rpc_proto_msgTypes[67]
+	mi := &file_rpc_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7145,7 +7267,7 @@ func (x *Sealed) String() string {
 func (*Sealed) ProtoMessage() {}
 
 func (x *Sealed) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[67]
+	mi := &file_rpc_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7158,7 +7280,7 @@ func (x *Sealed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sealed.ProtoReflect.Descriptor instead.
 func (*Sealed) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{67}
+	return file_rpc_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Sealed) GetAnswer() []byte {
@@ -7180,7 +7302,7 @@ type AuditRequest struct {
 
 func (x *AuditRequest) Reset() {
 	*x = AuditRequest{}
-	mi := &file_rpc_proto_msgTypes[68]
+	mi := &file_rpc_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7192,7 +7314,7 @@ func (x *AuditRequest) String() string {
 func (*AuditRequest) ProtoMessage() {}
 
 func (x *AuditRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[68]
+	mi := &file_rpc_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7205,7 +7327,7 @@ func (x *AuditRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditRequest.ProtoReflect.Descriptor instead.
 func (*AuditRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{68}
+	return file_rpc_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *AuditRequest) GetGroup() uint32 {
@@ -7231,7 +7353,7 @@ type Audit struct {
 
 func (x *Audit) Reset() {
 	*x = Audit{}
-	mi := &file_rpc_proto_msgTypes[69]
+	mi := &file_rpc_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7243,7 +7365,7 @@ func (x *Audit) String() string {
 func (*Audit) ProtoMessage() {}
 
 func (x *Audit) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[69]
+	mi := &file_rpc_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7256,7 +7378,7 @@ func (x *Audit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Audit.ProtoReflect.Descriptor instead.
 func (*Audit) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{69}
+	return file_rpc_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Audit) GetAnswer() []byte {
@@ -7275,7 +7397,7 @@ type HealthRequest struct {
 
 func (x *HealthRequest) Reset() {
 	*x = HealthRequest{}
-	mi := &file_rpc_proto_msgTypes[70]
+	mi := &file_rpc_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7287,7 +7409,7 @@ func (x *HealthRequest) String() string {
 func (*HealthRequest) ProtoMessage() {}
 
 func (x *HealthRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[70]
+	mi := &file_rpc_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7300,7 +7422,7 @@ func (x *HealthRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HealthRequest.ProtoReflect.Descriptor instead.
 func (*HealthRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{70}
+	return file_rpc_proto_rawDescGZIP(), []int{72}
 }
 
 type Health struct {
@@ -7312,7 +7434,7 @@ type Health struct {
 
 func (x *Health) Reset() {
 	*x = Health{}
-	mi := &file_rpc_proto_msgTypes[71]
+	mi := &file_rpc_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7324,7 +7446,7 @@ func (x *Health) String() string {
 func (*Health) ProtoMessage() {}
 
 func (x *Health) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[71]
+	mi := &file_rpc_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7337,7 +7459,7 @@ func (x *Health) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Health.ProtoReflect.Descriptor instead.
 func (*Health) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{71}
+	return file_rpc_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Health) GetReport() []byte {
@@ -7359,7 +7481,7 @@ type FitnessRequest struct {
 
 func (x *FitnessRequest) Reset() {
 	*x = FitnessRequest{}
-	mi := &file_rpc_proto_msgTypes[72]
+	mi := &file_rpc_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7371,7 +7493,7 @@ func (x *FitnessRequest) String() string {
 func (*FitnessRequest) ProtoMessage() {}
 
 func (x *FitnessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[72]
+	mi := &file_rpc_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7384,7 +7506,7 @@ func (x *FitnessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FitnessRequest.ProtoReflect.Descriptor instead.
 func (*FitnessRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{72}
+	return file_rpc_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *FitnessRequest) GetReport() []byte {
@@ -7403,7 +7525,7 @@ type Fitness struct {
 
 func (x *Fitness) Reset() {
 	*x = Fitness{}
-	mi := &file_rpc_proto_msgTypes[73]
+	mi := &file_rpc_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7415,7 +7537,7 @@ func (x *Fitness) String() string {
 func (*Fitness) ProtoMessage() {}
 
 func (x *Fitness) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[73]
+	mi := &file_rpc_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7428,7 +7550,7 @@ func (x *Fitness) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fitness.ProtoReflect.Descriptor instead.
 func (*Fitness) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{73}
+	return file_rpc_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Fitness) GetReports() []byte {
@@ -7449,7 +7571,7 @@ type ForwardedRequest struct {
 
 func (x *ForwardedRequest) Reset() {
 	*x = ForwardedRequest{}
-	mi := &file_rpc_proto_msgTypes[74]
+	mi := &file_rpc_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7461,7 +7583,7 @@ func (x *ForwardedRequest) String() string {
 func (*ForwardedRequest) ProtoMessage() {}
 
 func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[74]
+	mi := &file_rpc_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7474,7 +7596,7 @@ func (x *ForwardedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardedRequest.ProtoReflect.Descriptor instead.
 func (*ForwardedRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{74}
+	return file_rpc_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *ForwardedRequest) GetService() string {
@@ -7501,7 +7623,7 @@ type ExportRequest struct {
 
 func (x *ExportRequest) Reset() {
 	*x = ExportRequest{}
-	mi := &file_rpc_proto_msgTypes[75]
+	mi := &file_rpc_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7513,7 +7635,7 @@ func (x *ExportRequest) String() string {
 func (*ExportRequest) ProtoMessage() {}
 
 func (x *ExportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[75]
+	mi := &file_rpc_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7526,7 +7648,7 @@ func (x *ExportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportRequest.ProtoReflect.Descriptor instead.
 func (*ExportRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{75}
+	return file_rpc_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *ExportRequest) GetGroup() uint32 {
@@ -7552,7 +7674,7 @@ type Exported struct {
 
 func (x *Exported) Reset() {
 	*x = Exported{}
-	mi := &file_rpc_proto_msgTypes[76]
+	mi := &file_rpc_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7564,7 +7686,7 @@ func (x *Exported) String() string {
 func (*Exported) ProtoMessage() {}
 
 func (x *Exported) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[76]
+	mi := &file_rpc_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7577,7 +7699,7 @@ func (x *Exported) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Exported.ProtoReflect.Descriptor instead.
 func (*Exported) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{76}
+	return file_rpc_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Exported) GetPage() []byte {
@@ -7597,7 +7719,7 @@ type DeleteRequest struct {
 
 func (x *DeleteRequest) Reset() {
 	*x = DeleteRequest{}
-	mi := &file_rpc_proto_msgTypes[77]
+	mi := &file_rpc_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7609,7 +7731,7 @@ func (x *DeleteRequest) String() string {
 func (*DeleteRequest) ProtoMessage() {}
 
 func (x *DeleteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[77]
+	mi := &file_rpc_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7622,7 +7744,7 @@ func (x *DeleteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteRequest.ProtoReflect.Descriptor instead.
 func (*DeleteRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{77}
+	return file_rpc_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *DeleteRequest) GetKey() string {
@@ -7648,7 +7770,7 @@ type Written struct {
 
 func (x *Written) Reset() {
 	*x = Written{}
-	mi := &file_rpc_proto_msgTypes[78]
+	mi := &file_rpc_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7660,7 +7782,7 @@ func (x *Written) String() string {
 func (*Written) ProtoMessage() {}
 
 func (x *Written) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[78]
+	mi := &file_rpc_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7673,7 +7795,7 @@ func (x *Written) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Written.ProtoReflect.Descriptor instead.
 func (*Written) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{78}
+	return file_rpc_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Written) GetRevision() uint64 {
@@ -7692,7 +7814,7 @@ type JoinRequest struct {
 
 func (x *JoinRequest) Reset() {
 	*x = JoinRequest{}
-	mi := &file_rpc_proto_msgTypes[79]
+	mi := &file_rpc_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7704,7 +7826,7 @@ func (x *JoinRequest) String() string {
 func (*JoinRequest) ProtoMessage() {}
 
 func (x *JoinRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[79]
+	mi := &file_rpc_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7717,7 +7839,7 @@ func (x *JoinRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRequest.ProtoReflect.Descriptor instead.
 func (*JoinRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{79}
+	return file_rpc_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *JoinRequest) GetRecord() []byte {
@@ -7736,7 +7858,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_rpc_proto_msgTypes[80]
+	mi := &file_rpc_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7748,7 +7870,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[80]
+	mi := &file_rpc_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7761,7 +7883,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{80}
+	return file_rpc_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Joined) GetAnswer() []byte {
@@ -7780,7 +7902,7 @@ type PromiseRequest struct {
 
 func (x *PromiseRequest) Reset() {
 	*x = PromiseRequest{}
-	mi := &file_rpc_proto_msgTypes[81]
+	mi := &file_rpc_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7792,7 +7914,7 @@ func (x *PromiseRequest) String() string {
 func (*PromiseRequest) ProtoMessage() {}
 
 func (x *PromiseRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[81]
+	mi := &file_rpc_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7805,7 +7927,7 @@ func (x *PromiseRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PromiseRequest.ProtoReflect.Descriptor instead.
 func (*PromiseRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{81}
+	return file_rpc_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *PromiseRequest) GetPromise() []byte {
@@ -7824,7 +7946,7 @@ type Promised struct {
 
 func (x *Promised) Reset() {
 	*x = Promised{}
-	mi := &file_rpc_proto_msgTypes[82]
+	mi := &file_rpc_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7836,7 +7958,7 @@ func (x *Promised) String() string {
 func (*Promised) ProtoMessage() {}
 
 func (x *Promised) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[82]
+	mi := &file_rpc_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7849,7 +7971,7 @@ func (x *Promised) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Promised.ProtoReflect.Descriptor instead.
 func (*Promised) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{82}
+	return file_rpc_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Promised) GetAnswer() []byte {
@@ -7868,7 +7990,7 @@ type StatusRequest struct {
 
 func (x *StatusRequest) Reset() {
 	*x = StatusRequest{}
-	mi := &file_rpc_proto_msgTypes[83]
+	mi := &file_rpc_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7880,7 +8002,7 @@ func (x *StatusRequest) String() string {
 func (*StatusRequest) ProtoMessage() {}
 
 func (x *StatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[83]
+	mi := &file_rpc_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7893,7 +8015,7 @@ func (x *StatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusRequest.ProtoReflect.Descriptor instead.
 func (*StatusRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{83}
+	return file_rpc_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *StatusRequest) GetGroups() []uint32 {
@@ -7912,7 +8034,7 @@ type Status struct {
 
 func (x *Status) Reset() {
 	*x = Status{}
-	mi := &file_rpc_proto_msgTypes[84]
+	mi := &file_rpc_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7924,7 +8046,7 @@ func (x *Status) String() string {
 func (*Status) ProtoMessage() {}
 
 func (x *Status) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[84]
+	mi := &file_rpc_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7937,7 +8059,7 @@ func (x *Status) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Status.ProtoReflect.Descriptor instead.
 func (*Status) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{84}
+	return file_rpc_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Status) GetGroups() []*GroupStatus {
@@ -7964,7 +8086,7 @@ type GroupStatus struct {
 
 func (x *GroupStatus) Reset() {
 	*x = GroupStatus{}
-	mi := &file_rpc_proto_msgTypes[85]
+	mi := &file_rpc_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7976,7 +8098,7 @@ func (x *GroupStatus) String() string {
 func (*GroupStatus) ProtoMessage() {}
 
 func (x *GroupStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[85]
+	mi := &file_rpc_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7989,7 +8111,7 @@ func (x *GroupStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupStatus.ProtoReflect.Descriptor instead.
 func (*GroupStatus) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{85}
+	return file_rpc_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *GroupStatus) GetGroup() uint32 {
@@ -8068,7 +8190,7 @@ type LogEnd struct {
 
 func (x *LogEnd) Reset() {
 	*x = LogEnd{}
-	mi := &file_rpc_proto_msgTypes[86]
+	mi := &file_rpc_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8080,7 +8202,7 @@ func (x *LogEnd) String() string {
 func (*LogEnd) ProtoMessage() {}
 
 func (x *LogEnd) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[86]
+	mi := &file_rpc_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8093,7 +8215,7 @@ func (x *LogEnd) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LogEnd.ProtoReflect.Descriptor instead.
 func (*LogEnd) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{86}
+	return file_rpc_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *LogEnd) GetTerm() uint64 {
@@ -8133,7 +8255,7 @@ type SnapshotRequest struct {
 
 func (x *SnapshotRequest) Reset() {
 	*x = SnapshotRequest{}
-	mi := &file_rpc_proto_msgTypes[87]
+	mi := &file_rpc_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8145,7 +8267,7 @@ func (x *SnapshotRequest) String() string {
 func (*SnapshotRequest) ProtoMessage() {}
 
 func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[87]
+	mi := &file_rpc_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8158,7 +8280,7 @@ func (x *SnapshotRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotRequest.ProtoReflect.Descriptor instead.
 func (*SnapshotRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{87}
+	return file_rpc_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *SnapshotRequest) GetGroup() uint32 {
@@ -8180,7 +8302,7 @@ type SnapshotPart struct {
 
 func (x *SnapshotPart) Reset() {
 	*x = SnapshotPart{}
-	mi := &file_rpc_proto_msgTypes[88]
+	mi := &file_rpc_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8192,7 +8314,7 @@ func (x *SnapshotPart) String() string {
 func (*SnapshotPart) ProtoMessage() {}
 
 func (x *SnapshotPart) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[88]
+	mi := &file_rpc_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8205,7 +8327,7 @@ func (x *SnapshotPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotPart.ProtoReflect.Descriptor instead.
 func (*SnapshotPart) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{88}
+	return file_rpc_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *SnapshotPart) GetData() []byte {
@@ -8234,7 +8356,7 @@ type CheckRequest struct {
 
 func (x *CheckRequest) Reset() {
 	*x = CheckRequest{}
-	mi := &file_rpc_proto_msgTypes[89]
+	mi := &file_rpc_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8246,7 +8368,7 @@ func (x *CheckRequest) String() string {
 func (*CheckRequest) ProtoMessage() {}
 
 func (x *CheckRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[89]
+	mi := &file_rpc_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8259,7 +8381,7 @@ func (x *CheckRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckRequest.ProtoReflect.Descriptor instead.
 func (*CheckRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{89}
+	return file_rpc_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *CheckRequest) GetGroup() uint32 {
@@ -8285,7 +8407,7 @@ type Checked struct {
 
 func (x *Checked) Reset() {
 	*x = Checked{}
-	mi := &file_rpc_proto_msgTypes[90]
+	mi := &file_rpc_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8297,7 +8419,7 @@ func (x *Checked) String() string {
 func (*Checked) ProtoMessage() {}
 
 func (x *Checked) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[90]
+	mi := &file_rpc_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8310,7 +8432,7 @@ func (x *Checked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Checked.ProtoReflect.Descriptor instead.
 func (*Checked) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{90}
+	return file_rpc_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Checked) GetReport() []byte {
@@ -8330,7 +8452,7 @@ type ReadLeasesRequest struct {
 
 func (x *ReadLeasesRequest) Reset() {
 	*x = ReadLeasesRequest{}
-	mi := &file_rpc_proto_msgTypes[91]
+	mi := &file_rpc_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8342,7 +8464,7 @@ func (x *ReadLeasesRequest) String() string {
 func (*ReadLeasesRequest) ProtoMessage() {}
 
 func (x *ReadLeasesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[91]
+	mi := &file_rpc_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8355,7 +8477,7 @@ func (x *ReadLeasesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLeasesRequest.ProtoReflect.Descriptor instead.
 func (*ReadLeasesRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{91}
+	return file_rpc_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *ReadLeasesRequest) GetWhat() []byte {
@@ -8374,7 +8496,7 @@ type ReadLeases struct {
 
 func (x *ReadLeases) Reset() {
 	*x = ReadLeases{}
-	mi := &file_rpc_proto_msgTypes[92]
+	mi := &file_rpc_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8386,7 +8508,7 @@ func (x *ReadLeases) String() string {
 func (*ReadLeases) ProtoMessage() {}
 
 func (x *ReadLeases) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[92]
+	mi := &file_rpc_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8399,7 +8521,7 @@ func (x *ReadLeases) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLeases.ProtoReflect.Descriptor instead.
 func (*ReadLeases) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{92}
+	return file_rpc_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *ReadLeases) GetAnswer() []byte {
@@ -8419,7 +8541,7 @@ type AgentCancelRequest struct {
 
 func (x *AgentCancelRequest) Reset() {
 	*x = AgentCancelRequest{}
-	mi := &file_rpc_proto_msgTypes[93]
+	mi := &file_rpc_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8431,7 +8553,7 @@ func (x *AgentCancelRequest) String() string {
 func (*AgentCancelRequest) ProtoMessage() {}
 
 func (x *AgentCancelRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[93]
+	mi := &file_rpc_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8444,7 +8566,7 @@ func (x *AgentCancelRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentCancelRequest.ProtoReflect.Descriptor instead.
 func (*AgentCancelRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{93}
+	return file_rpc_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *AgentCancelRequest) GetWhat() []byte {
@@ -8462,7 +8584,7 @@ type AgentCancelled struct {
 
 func (x *AgentCancelled) Reset() {
 	*x = AgentCancelled{}
-	mi := &file_rpc_proto_msgTypes[94]
+	mi := &file_rpc_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8474,7 +8596,7 @@ func (x *AgentCancelled) String() string {
 func (*AgentCancelled) ProtoMessage() {}
 
 func (x *AgentCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[94]
+	mi := &file_rpc_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8487,7 +8609,7 @@ func (x *AgentCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentCancelled.ProtoReflect.Descriptor instead.
 func (*AgentCancelled) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{94}
+	return file_rpc_proto_rawDescGZIP(), []int{96}
 }
 
 // LedShardsRequest asks a node which shards it leads, so that a service can send each request to
@@ -8500,7 +8622,7 @@ type LedShardsRequest struct {
 
 func (x *LedShardsRequest) Reset() {
 	*x = LedShardsRequest{}
-	mi := &file_rpc_proto_msgTypes[95]
+	mi := &file_rpc_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8512,7 +8634,7 @@ func (x *LedShardsRequest) String() string {
 func (*LedShardsRequest) ProtoMessage() {}
 
 func (x *LedShardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[95]
+	mi := &file_rpc_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8525,7 +8647,7 @@ func (x *LedShardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LedShardsRequest.ProtoReflect.Descriptor instead.
 func (*LedShardsRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{95}
+	return file_rpc_proto_rawDescGZIP(), []int{97}
 }
 
 type LedShards struct {
@@ -8538,7 +8660,7 @@ type LedShards struct {
 
 func (x *LedShards) Reset() {
 	*x = LedShards{}
-	mi := &file_rpc_proto_msgTypes[96]
+	mi := &file_rpc_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8550,7 +8672,7 @@ func (x *LedShards) String() string {
 func (*LedShards) ProtoMessage() {}
 
 func (x *LedShards) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[96]
+	mi := &file_rpc_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8563,7 +8685,7 @@ func (x *LedShards) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LedShards.ProtoReflect.Descriptor instead.
 func (*LedShards) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{96}
+	return file_rpc_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *LedShards) GetShards() uint32 {
@@ -8591,7 +8713,7 @@ type ErasureRequest struct {
 
 func (x *ErasureRequest) Reset() {
 	*x = ErasureRequest{}
-	mi := &file_rpc_proto_msgTypes[97]
+	mi := &file_rpc_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8603,7 +8725,7 @@ func (x *ErasureRequest) String() string {
 func (*ErasureRequest) ProtoMessage() {}
 
 func (x *ErasureRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[97]
+	mi := &file_rpc_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8616,7 +8738,7 @@ func (x *ErasureRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ErasureRequest.ProtoReflect.Descriptor instead.
 func (*ErasureRequest) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{97}
+	return file_rpc_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *ErasureRequest) GetGroup() uint32 {
@@ -8642,7 +8764,7 @@ type Erasure struct {
 
 func (x *Erasure) Reset() {
 	*x = Erasure{}
-	mi := &file_rpc_proto_msgTypes[98]
+	mi := &file_rpc_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8654,7 +8776,7 @@ func (x *Erasure) String() string {
 func (*Erasure) ProtoMessage() {}
 
 func (x *Erasure) ProtoReflect() protoreflect.Message {
-	mi := &file_rpc_proto_msgTypes[98]
+	mi := &file_rpc_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8667,7 +8789,7 @@ func (x *Erasure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erasure.ProtoReflect.Descriptor instead.
 func (*Erasure) Descriptor() ([]byte, []int) {
-	return file_rpc_proto_rawDescGZIP(), []int{98}
+	return file_rpc_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *Erasure) GetAnswer() []byte {
@@ -8982,7 +9104,7 @@ const file_rpc_proto_rawDesc = "" +
 	"\aaccount\x18\x01 \x01(\v2\x16.grantd.rpc.v1.AccountR\aaccount\x12\x18\n" +
 	"\acreated\x18\x02 \x01(\bR\acreated\x12\x16\n" +
 	"\x06result\x18\x03 \x01(\tR\x06result\x12\x12\n" +
-	"\x04kept\x18\x04 \x01(\tR\x04kept\"\xe3\x15\n" +
+	"\x04kept\x18\x04 \x01(\tR\x04kept\"\xa8\x16\n" +
 	"\aAccount\x12$\n" +
 	"\x03ref\x18\x01 \x01(\v2\x12.grantd.rpc.v1.RefR\x03ref\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12 \n" +
@@ -9051,7 +9173,8 @@ const file_rpc_proto_rawDesc = "" +
 	"\fother_grants\x18> \x01(\fR\votherGrants\x12\x19\n" +
 	"\bgrant_id\x18? \x01(\fR\agrantId\x12$\n" +
 	"\x0ewider_grant_id\x18@ \x01(\fR\fwiderGrantId\x12/\n" +
-	"\x11has_refresh_token\x18A \x01(\bH\x01R\x0fhasRefreshToken\x88\x01\x01\x1a<\n" +
+	"\x11has_refresh_token\x18A \x01(\bH\x01R\x0fhasRefreshToken\x88\x01\x01\x12C\n" +
+	"\x0econnection_log\x18B \x01(\v2\x1c.grantd.rpc.v1.ConnectionLogR\rconnectionLog\x1a<\n" +
 	"\x0eVariablesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a8\n" +
@@ -9063,7 +9186,14 @@ const file_rpc_proto_rawDesc = "" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\a\n" +
 	"\x05_userB\x14\n" +
-	"\x12_has_refresh_token\"B\n" +
+	"\x12_has_refresh_token\"\xa8\x01\n" +
+	"\rConnectionLog\x128\n" +
+	"\aentries\x18\x01 \x03(\v2\x1e.grantd.rpc.v1.ConnectionEntryR\aentries\x12\x1a\n" +
+	"\bcomplete\x18\x02 \x01(\bR\bcomplete\x12A\n" +
+	"\x0ecomplete_since\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\rcompleteSince\"Q\n" +
+	"\x0fConnectionEntry\x12*\n" +
+	"\x02at\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\x02at\x12\x12\n" +
+	"\x04what\x18\x02 \x01(\tR\x04what\"B\n" +
 	"\x06Holder\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -9452,7 +9582,7 @@ func file_rpc_proto_rawDescGZIP() []byte {
 }
 
 var file_rpc_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_rpc_proto_msgTypes = make([]protoimpl.MessageInfo, 114)
+var file_rpc_proto_msgTypes = make([]protoimpl.MessageInfo, 116)
 var file_rpc_proto_goTypes = []any{
 	(Code)(0),                     // 0: grantd.rpc.v1.Code
 	(Fate_State)(0),               // 1: grantd.rpc.v1.Fate.State
@@ -9480,97 +9610,99 @@ var file_rpc_proto_goTypes = []any{
 	(*ImportNewerRequest)(nil),    // 23: grantd.rpc.v1.ImportNewerRequest
 	(*Imported)(nil),              // 24: grantd.rpc.v1.Imported
 	(*Account)(nil),               // 25: grantd.rpc.v1.Account
-	(*Holder)(nil),                // 26: grantd.rpc.v1.Holder
-	(*Organisation)(nil),          // 27: grantd.rpc.v1.Organisation
-	(*Wait)(nil),                  // 28: grantd.rpc.v1.Wait
-	(*HistoryRequest)(nil),        // 29: grantd.rpc.v1.HistoryRequest
-	(*History)(nil),               // 30: grantd.rpc.v1.History
-	(*Line)(nil),                  // 31: grantd.rpc.v1.Line
-	(*ListRequest)(nil),           // 32: grantd.rpc.v1.ListRequest
-	(*Page)(nil),                  // 33: grantd.rpc.v1.Page
-	(*ShardPageRequest)(nil),      // 34: grantd.rpc.v1.ShardPageRequest
-	(*DescribeRequest)(nil),       // 35: grantd.rpc.v1.DescribeRequest
-	(*NoticeRequest)(nil),         // 36: grantd.rpc.v1.NoticeRequest
-	(*ReplacedRequest)(nil),       // 37: grantd.rpc.v1.ReplacedRequest
-	(*Noticed)(nil),               // 38: grantd.rpc.v1.Noticed
-	(*FateRequest)(nil),           // 39: grantd.rpc.v1.FateRequest
-	(*Fate)(nil),                  // 40: grantd.rpc.v1.Fate
-	(*OfferRequest)(nil),          // 41: grantd.rpc.v1.OfferRequest
-	(*Taken)(nil),                 // 42: grantd.rpc.v1.Taken
-	(*DisconnectRequest)(nil),     // 43: grantd.rpc.v1.DisconnectRequest
-	(*HandoverRequest)(nil),       // 44: grantd.rpc.v1.HandoverRequest
-	(*AdoptRequest)(nil),          // 45: grantd.rpc.v1.AdoptRequest
-	(*RenameRequest)(nil),         // 46: grantd.rpc.v1.RenameRequest
-	(*EditRequest)(nil),           // 47: grantd.rpc.v1.EditRequest
-	(*HoldersRequest)(nil),        // 48: grantd.rpc.v1.HoldersRequest
-	(*Holders)(nil),               // 49: grantd.rpc.v1.Holders
-	(*UsersRequest)(nil),          // 50: grantd.rpc.v1.UsersRequest
-	(*Users)(nil),                 // 51: grantd.rpc.v1.Users
-	(*HandoutRequest)(nil),        // 52: grantd.rpc.v1.HandoutRequest
-	(*LinkEndRequest)(nil),        // 53: grantd.rpc.v1.LinkEndRequest
-	(*ScopeRefusalRequest)(nil),   // 54: grantd.rpc.v1.ScopeRefusalRequest
-	(*CallsRequest)(nil),          // 55: grantd.rpc.v1.CallsRequest
-	(*Calls)(nil),                 // 56: grantd.rpc.v1.Calls
-	(*CallFailure)(nil),           // 57: grantd.rpc.v1.CallFailure
-	(*Unusable)(nil),              // 58: grantd.rpc.v1.Unusable
-	(*Noted)(nil),                 // 59: grantd.rpc.v1.Noted
-	(*PutRequest)(nil),            // 60: grantd.rpc.v1.PutRequest
-	(*TellRequest)(nil),           // 61: grantd.rpc.v1.TellRequest
-	(*Event)(nil),                 // 62: grantd.rpc.v1.Event
-	(*OutboxRequest)(nil),         // 63: grantd.rpc.v1.OutboxRequest
-	(*Outbox)(nil),                // 64: grantd.rpc.v1.Outbox
-	(*StoredEvent)(nil),           // 65: grantd.rpc.v1.StoredEvent
-	(*DeliveriesRequest)(nil),     // 66: grantd.rpc.v1.DeliveriesRequest
-	(*Deliveries)(nil),            // 67: grantd.rpc.v1.Deliveries
-	(*SealedRequest)(nil),         // 68: grantd.rpc.v1.SealedRequest
-	(*Sealed)(nil),                // 69: grantd.rpc.v1.Sealed
-	(*AuditRequest)(nil),          // 70: grantd.rpc.v1.AuditRequest
-	(*Audit)(nil),                 // 71: grantd.rpc.v1.Audit
-	(*HealthRequest)(nil),         // 72: grantd.rpc.v1.HealthRequest
-	(*Health)(nil),                // 73: grantd.rpc.v1.Health
-	(*FitnessRequest)(nil),        // 74: grantd.rpc.v1.FitnessRequest
-	(*Fitness)(nil),               // 75: grantd.rpc.v1.Fitness
-	(*ForwardedRequest)(nil),      // 76: grantd.rpc.v1.ForwardedRequest
-	(*ExportRequest)(nil),         // 77: grantd.rpc.v1.ExportRequest
-	(*Exported)(nil),              // 78: grantd.rpc.v1.Exported
-	(*DeleteRequest)(nil),         // 79: grantd.rpc.v1.DeleteRequest
-	(*Written)(nil),               // 80: grantd.rpc.v1.Written
-	(*JoinRequest)(nil),           // 81: grantd.rpc.v1.JoinRequest
-	(*Joined)(nil),                // 82: grantd.rpc.v1.Joined
-	(*PromiseRequest)(nil),        // 83: grantd.rpc.v1.PromiseRequest
-	(*Promised)(nil),              // 84: grantd.rpc.v1.Promised
-	(*StatusRequest)(nil),         // 85: grantd.rpc.v1.StatusRequest
-	(*Status)(nil),                // 86: grantd.rpc.v1.Status
-	(*GroupStatus)(nil),           // 87: grantd.rpc.v1.GroupStatus
-	(*LogEnd)(nil),                // 88: grantd.rpc.v1.LogEnd
-	(*SnapshotRequest)(nil),       // 89: grantd.rpc.v1.SnapshotRequest
-	(*SnapshotPart)(nil),          // 90: grantd.rpc.v1.SnapshotPart
-	(*CheckRequest)(nil),          // 91: grantd.rpc.v1.CheckRequest
-	(*Checked)(nil),               // 92: grantd.rpc.v1.Checked
-	(*ReadLeasesRequest)(nil),     // 93: grantd.rpc.v1.ReadLeasesRequest
-	(*ReadLeases)(nil),            // 94: grantd.rpc.v1.ReadLeases
-	(*AgentCancelRequest)(nil),    // 95: grantd.rpc.v1.AgentCancelRequest
-	(*AgentCancelled)(nil),        // 96: grantd.rpc.v1.AgentCancelled
-	(*LedShardsRequest)(nil),      // 97: grantd.rpc.v1.LedShardsRequest
-	(*LedShards)(nil),             // 98: grantd.rpc.v1.LedShards
-	(*ErasureRequest)(nil),        // 99: grantd.rpc.v1.ErasureRequest
-	(*Erasure)(nil),               // 100: grantd.rpc.v1.Erasure
-	nil,                           // 101: grantd.rpc.v1.Token.SecretsEntry
-	nil,                           // 102: grantd.rpc.v1.ImportRequest.VariablesEntry
-	nil,                           // 103: grantd.rpc.v1.ImportRequest.FactsEntry
-	nil,                           // 104: grantd.rpc.v1.ImportRequest.LabelsEntry
-	nil,                           // 105: grantd.rpc.v1.ImportRequest.FurtherSecretsEntry
-	nil,                           // 106: grantd.rpc.v1.ExchangeRequest.LabelsEntry
-	nil,                           // 107: grantd.rpc.v1.ExchangeRequest.VariablesEntry
-	nil,                           // 108: grantd.rpc.v1.Account.VariablesEntry
-	nil,                           // 109: grantd.rpc.v1.Account.FactsEntry
-	nil,                           // 110: grantd.rpc.v1.Account.LabelsEntry
-	nil,                           // 111: grantd.rpc.v1.ListRequest.FactsEntry
-	nil,                           // 112: grantd.rpc.v1.ListRequest.VariablesEntry
-	nil,                           // 113: grantd.rpc.v1.ListRequest.LabelsEntry
-	nil,                           // 114: grantd.rpc.v1.EditRequest.LabelsEntry
-	nil,                           // 115: grantd.rpc.v1.Event.LabelsEntry
-	(*timestamppb.Timestamp)(nil), // 116: google.protobuf.Timestamp
+	(*ConnectionLog)(nil),         // 26: grantd.rpc.v1.ConnectionLog
+	(*ConnectionEntry)(nil),       // 27: grantd.rpc.v1.ConnectionEntry
+	(*Holder)(nil),                // 28: grantd.rpc.v1.Holder
+	(*Organisation)(nil),          // 29: grantd.rpc.v1.Organisation
+	(*Wait)(nil),                  // 30: grantd.rpc.v1.Wait
+	(*HistoryRequest)(nil),        // 31: grantd.rpc.v1.HistoryRequest
+	(*History)(nil),               // 32: grantd.rpc.v1.History
+	(*Line)(nil),                  // 33: grantd.rpc.v1.Line
+	(*ListRequest)(nil),           // 34: grantd.rpc.v1.ListRequest
+	(*Page)(nil),                  // 35: grantd.rpc.v1.Page
+	(*ShardPageRequest)(nil),      // 36: grantd.rpc.v1.ShardPageRequest
+	(*DescribeRequest)(nil),       // 37: grantd.rpc.v1.DescribeRequest
+	(*NoticeRequest)(nil),         // 38: grantd.rpc.v1.NoticeRequest
+	(*ReplacedRequest)(nil),       // 39: grantd.rpc.v1.ReplacedRequest
+	(*Noticed)(nil),               // 40: grantd.rpc.v1.Noticed
+	(*FateRequest)(nil),           // 41: grantd.rpc.v1.FateRequest
+	(*Fate)(nil),                  // 42: grantd.rpc.v1.Fate
+	(*OfferRequest)(nil),          // 43: grantd.rpc.v1.OfferRequest
+	(*Taken)(nil),                 // 44: grantd.rpc.v1.Taken
+	(*DisconnectRequest)(nil),     // 45: grantd.rpc.v1.DisconnectRequest
+	(*HandoverRequest)(nil),       // 46: grantd.rpc.v1.HandoverRequest
+	(*AdoptRequest)(nil),          // 47: grantd.rpc.v1.AdoptRequest
+	(*RenameRequest)(nil),         // 48: grantd.rpc.v1.RenameRequest
+	(*EditRequest)(nil),           // 49: grantd.rpc.v1.EditRequest
+	(*HoldersRequest)(nil),        // 50: grantd.rpc.v1.HoldersRequest
+	(*Holders)(nil),               // 51: grantd.rpc.v1.Holders
+	(*UsersRequest)(nil),          // 52: grantd.rpc.v1.UsersRequest
+	(*Users)(nil),                 // 53: grantd.rpc.v1.Users
+	(*HandoutRequest)(nil),        // 54: grantd.rpc.v1.HandoutRequest
+	(*LinkEndRequest)(nil),        // 55: grantd.rpc.v1.LinkEndRequest
+	(*ScopeRefusalRequest)(nil),   // 56: grantd.rpc.v1.ScopeRefusalRequest
+	(*CallsRequest)(nil),          // 57: grantd.rpc.v1.CallsRequest
+	(*Calls)(nil),                 // 58: grantd.rpc.v1.Calls
+	(*CallFailure)(nil),           // 59: grantd.rpc.v1.CallFailure
+	(*Unusable)(nil),              // 60: grantd.rpc.v1.Unusable
+	(*Noted)(nil),                 // 61: grantd.rpc.v1.Noted
+	(*PutRequest)(nil),            // 62: grantd.rpc.v1.PutRequest
+	(*TellRequest)(nil),           // 63: grantd.rpc.v1.TellRequest
+	(*Event)(nil),                 // 64: grantd.rpc.v1.Event
+	(*OutboxRequest)(nil),         // 65: grantd.rpc.v1.OutboxRequest
+	(*Outbox)(nil),                // 66: grantd.rpc.v1.Outbox
+	(*StoredEvent)(nil),           // 67: grantd.rpc.v1.StoredEvent
+	(*DeliveriesRequest)(nil),     // 68: grantd.rpc.v1.DeliveriesRequest
+	(*Deliveries)(nil),            // 69: grantd.rpc.v1.Deliveries
+	(*SealedRequest)(nil),         // 70: grantd.rpc.v1.SealedRequest
+	(*Sealed)(nil),                // 71: grantd.rpc.v1.Sealed
+	(*AuditRequest)(nil),          // 72: grantd.rpc.v1.AuditRequest
+	(*Audit)(nil),                 // 73: grantd.rpc.v1.Audit
+	(*HealthRequest)(nil),         // 74: grantd.rpc.v1.HealthRequest
+	(*Health)(nil),                // 75: grantd.rpc.v1.Health
+	(*FitnessRequest)(nil),        // 76: grantd.rpc.v1.FitnessRequest
+	(*Fitness)(nil),               // 77: grantd.rpc.v1.Fitness
+	(*ForwardedRequest)(nil),      // 78: grantd.rpc.v1.ForwardedRequest
+	(*ExportRequest)(nil),         // 79: grantd.rpc.v1.ExportRequest
+	(*Exported)(nil),              // 80: grantd.rpc.v1.Exported
+	(*DeleteRequest)(nil),         // 81: grantd.rpc.v1.DeleteRequest
+	(*Written)(nil),               // 82: grantd.rpc.v1.Written
+	(*JoinRequest)(nil),           // 83: grantd.rpc.v1.JoinRequest
+	(*Joined)(nil),                // 84: grantd.rpc.v1.Joined
+	(*PromiseRequest)(nil),        // 85: grantd.rpc.v1.PromiseRequest
+	(*Promised)(nil),              // 86: grantd.rpc.v1.Promised
+	(*StatusRequest)(nil),         // 87: grantd.rpc.v1.StatusRequest
+	(*Status)(nil),                // 88: grantd.rpc.v1.Status
+	(*GroupStatus)(nil),           // 89: grantd.rpc.v1.GroupStatus
+	(*LogEnd)(nil),                // 90: grantd.rpc.v1.LogEnd
+	(*SnapshotRequest)(nil),       // 91: grantd.rpc.v1.SnapshotRequest
+	(*SnapshotPart)(nil),          // 92: grantd.rpc.v1.SnapshotPart
+	(*CheckRequest)(nil),          // 93: grantd.rpc.v1.CheckRequest
+	(*Checked)(nil),               // 94: grantd.rpc.v1.Checked
+	(*ReadLeasesRequest)(nil),     // 95: grantd.rpc.v1.ReadLeasesRequest
+	(*ReadLeases)(nil),            // 96: grantd.rpc.v1.ReadLeases
+	(*AgentCancelRequest)(nil),    // 97: grantd.rpc.v1.AgentCancelRequest
+	(*AgentCancelled)(nil),        // 98: grantd.rpc.v1.AgentCancelled
+	(*LedShardsRequest)(nil),      // 99: grantd.rpc.v1.LedShardsRequest
+	(*LedShards)(nil),             // 100: grantd.rpc.v1.LedShards
+	(*ErasureRequest)(nil),        // 101: grantd.rpc.v1.ErasureRequest
+	(*Erasure)(nil),               // 102: grantd.rpc.v1.Erasure
+	nil,                           // 103: grantd.rpc.v1.Token.SecretsEntry
+	nil,                           // 104: grantd.rpc.v1.ImportRequest.VariablesEntry
+	nil,                           // 105: grantd.rpc.v1.ImportRequest.FactsEntry
+	nil,                           // 106: grantd.rpc.v1.ImportRequest.LabelsEntry
+	nil,                           // 107: grantd.rpc.v1.ImportRequest.FurtherSecretsEntry
+	nil,                           // 108: grantd.rpc.v1.ExchangeRequest.LabelsEntry
+	nil,                           // 109: grantd.rpc.v1.ExchangeRequest.VariablesEntry
+	nil,                           // 110: grantd.rpc.v1.Account.VariablesEntry
+	nil,                           // 111: grantd.rpc.v1.Account.FactsEntry
+	nil,                           // 112: grantd.rpc.v1.Account.LabelsEntry
+	nil,                           // 113: grantd.rpc.v1.ListRequest.FactsEntry
+	nil,                           // 114: grantd.rpc.v1.ListRequest.VariablesEntry
+	nil,                           // 115: grantd.rpc.v1.ListRequest.LabelsEntry
+	nil,                           // 116: grantd.rpc.v1.EditRequest.LabelsEntry
+	nil,                           // 117: grantd.rpc.v1.Event.LabelsEntry
+	(*timestamppb.Timestamp)(nil), // 118: google.protobuf.Timestamp
 }
 var file_rpc_proto_depIdxs = []int32{
 	4,   // 0: grantd.rpc.v1.Request.hello:type_name -> grantd.rpc.v1.ClientHello
@@ -9581,63 +9713,63 @@ var file_rpc_proto_depIdxs = []int32{
 	20,  // 5: grantd.rpc.v1.Request.import:type_name -> grantd.rpc.v1.ImportRequest
 	13,  // 6: grantd.rpc.v1.Request.disconnect:type_name -> grantd.rpc.v1.Ref
 	13,  // 7: grantd.rpc.v1.Request.account:type_name -> grantd.rpc.v1.Ref
-	29,  // 8: grantd.rpc.v1.Request.history:type_name -> grantd.rpc.v1.HistoryRequest
-	32,  // 9: grantd.rpc.v1.Request.list:type_name -> grantd.rpc.v1.ListRequest
-	43,  // 10: grantd.rpc.v1.Request.disconnect_as:type_name -> grantd.rpc.v1.DisconnectRequest
+	31,  // 8: grantd.rpc.v1.Request.history:type_name -> grantd.rpc.v1.HistoryRequest
+	34,  // 9: grantd.rpc.v1.Request.list:type_name -> grantd.rpc.v1.ListRequest
+	45,  // 10: grantd.rpc.v1.Request.disconnect_as:type_name -> grantd.rpc.v1.DisconnectRequest
 	15,  // 11: grantd.rpc.v1.Request.narrow_token:type_name -> grantd.rpc.v1.NarrowTokenRequest
-	97,  // 12: grantd.rpc.v1.Request.led_shards:type_name -> grantd.rpc.v1.LedShardsRequest
-	34,  // 13: grantd.rpc.v1.Request.shard_page:type_name -> grantd.rpc.v1.ShardPageRequest
+	99,  // 12: grantd.rpc.v1.Request.led_shards:type_name -> grantd.rpc.v1.LedShardsRequest
+	36,  // 13: grantd.rpc.v1.Request.shard_page:type_name -> grantd.rpc.v1.ShardPageRequest
 	14,  // 14: grantd.rpc.v1.Request.replica_token:type_name -> grantd.rpc.v1.TokenRequest
-	39,  // 15: grantd.rpc.v1.Request.fate:type_name -> grantd.rpc.v1.FateRequest
-	41,  // 16: grantd.rpc.v1.Request.offer:type_name -> grantd.rpc.v1.OfferRequest
-	60,  // 17: grantd.rpc.v1.Request.kv_put:type_name -> grantd.rpc.v1.PutRequest
-	79,  // 18: grantd.rpc.v1.Request.kv_delete:type_name -> grantd.rpc.v1.DeleteRequest
-	81,  // 19: grantd.rpc.v1.Request.join:type_name -> grantd.rpc.v1.JoinRequest
-	83,  // 20: grantd.rpc.v1.Request.promise:type_name -> grantd.rpc.v1.PromiseRequest
-	83,  // 21: grantd.rpc.v1.Request.release:type_name -> grantd.rpc.v1.PromiseRequest
-	85,  // 22: grantd.rpc.v1.Request.status:type_name -> grantd.rpc.v1.StatusRequest
-	61,  // 23: grantd.rpc.v1.Request.kv_tell:type_name -> grantd.rpc.v1.TellRequest
-	63,  // 24: grantd.rpc.v1.Request.outbox:type_name -> grantd.rpc.v1.OutboxRequest
-	52,  // 25: grantd.rpc.v1.Request.handout:type_name -> grantd.rpc.v1.HandoutRequest
-	48,  // 26: grantd.rpc.v1.Request.holders:type_name -> grantd.rpc.v1.HoldersRequest
-	50,  // 27: grantd.rpc.v1.Request.users:type_name -> grantd.rpc.v1.UsersRequest
-	53,  // 28: grantd.rpc.v1.Request.link_end:type_name -> grantd.rpc.v1.LinkEndRequest
-	54,  // 29: grantd.rpc.v1.Request.scope_refusal:type_name -> grantd.rpc.v1.ScopeRefusalRequest
-	55,  // 30: grantd.rpc.v1.Request.calls:type_name -> grantd.rpc.v1.CallsRequest
+	41,  // 15: grantd.rpc.v1.Request.fate:type_name -> grantd.rpc.v1.FateRequest
+	43,  // 16: grantd.rpc.v1.Request.offer:type_name -> grantd.rpc.v1.OfferRequest
+	62,  // 17: grantd.rpc.v1.Request.kv_put:type_name -> grantd.rpc.v1.PutRequest
+	81,  // 18: grantd.rpc.v1.Request.kv_delete:type_name -> grantd.rpc.v1.DeleteRequest
+	83,  // 19: grantd.rpc.v1.Request.join:type_name -> grantd.rpc.v1.JoinRequest
+	85,  // 20: grantd.rpc.v1.Request.promise:type_name -> grantd.rpc.v1.PromiseRequest
+	85,  // 21: grantd.rpc.v1.Request.release:type_name -> grantd.rpc.v1.PromiseRequest
+	87,  // 22: grantd.rpc.v1.Request.status:type_name -> grantd.rpc.v1.StatusRequest
+	63,  // 23: grantd.rpc.v1.Request.kv_tell:type_name -> grantd.rpc.v1.TellRequest
+	65,  // 24: grantd.rpc.v1.Request.outbox:type_name -> grantd.rpc.v1.OutboxRequest
+	54,  // 25: grantd.rpc.v1.Request.handout:type_name -> grantd.rpc.v1.HandoutRequest
+	50,  // 26: grantd.rpc.v1.Request.holders:type_name -> grantd.rpc.v1.HoldersRequest
+	52,  // 27: grantd.rpc.v1.Request.users:type_name -> grantd.rpc.v1.UsersRequest
+	55,  // 28: grantd.rpc.v1.Request.link_end:type_name -> grantd.rpc.v1.LinkEndRequest
+	56,  // 29: grantd.rpc.v1.Request.scope_refusal:type_name -> grantd.rpc.v1.ScopeRefusalRequest
+	57,  // 30: grantd.rpc.v1.Request.calls:type_name -> grantd.rpc.v1.CallsRequest
 	13,  // 31: grantd.rpc.v1.Request.remove:type_name -> grantd.rpc.v1.Ref
 	23,  // 32: grantd.rpc.v1.Request.import_newer:type_name -> grantd.rpc.v1.ImportNewerRequest
 	20,  // 33: grantd.rpc.v1.Request.import_observed:type_name -> grantd.rpc.v1.ImportRequest
 	23,  // 34: grantd.rpc.v1.Request.import_newer_observed:type_name -> grantd.rpc.v1.ImportNewerRequest
-	45,  // 35: grantd.rpc.v1.Request.adopt:type_name -> grantd.rpc.v1.AdoptRequest
+	47,  // 35: grantd.rpc.v1.Request.adopt:type_name -> grantd.rpc.v1.AdoptRequest
 	13,  // 36: grantd.rpc.v1.Request.hand_back:type_name -> grantd.rpc.v1.Ref
-	46,  // 37: grantd.rpc.v1.Request.rename:type_name -> grantd.rpc.v1.RenameRequest
-	47,  // 38: grantd.rpc.v1.Request.edit:type_name -> grantd.rpc.v1.EditRequest
+	48,  // 37: grantd.rpc.v1.Request.rename:type_name -> grantd.rpc.v1.RenameRequest
+	49,  // 38: grantd.rpc.v1.Request.edit:type_name -> grantd.rpc.v1.EditRequest
 	20,  // 39: grantd.rpc.v1.Request.discard:type_name -> grantd.rpc.v1.ImportRequest
 	21,  // 40: grantd.rpc.v1.Request.exchange:type_name -> grantd.rpc.v1.ExchangeRequest
-	36,  // 41: grantd.rpc.v1.Request.notice:type_name -> grantd.rpc.v1.NoticeRequest
+	38,  // 41: grantd.rpc.v1.Request.notice:type_name -> grantd.rpc.v1.NoticeRequest
 	13,  // 42: grantd.rpc.v1.Request.check_grant:type_name -> grantd.rpc.v1.Ref
-	37,  // 43: grantd.rpc.v1.Request.replaced:type_name -> grantd.rpc.v1.ReplacedRequest
-	34,  // 44: grantd.rpc.v1.Request.shard_page_of_grant:type_name -> grantd.rpc.v1.ShardPageRequest
-	66,  // 45: grantd.rpc.v1.Request.deliveries:type_name -> grantd.rpc.v1.DeliveriesRequest
-	66,  // 46: grantd.rpc.v1.Request.replay:type_name -> grantd.rpc.v1.DeliveriesRequest
-	68,  // 47: grantd.rpc.v1.Request.sealed:type_name -> grantd.rpc.v1.SealedRequest
-	70,  // 48: grantd.rpc.v1.Request.audit_append:type_name -> grantd.rpc.v1.AuditRequest
-	70,  // 49: grantd.rpc.v1.Request.audit_read:type_name -> grantd.rpc.v1.AuditRequest
-	72,  // 50: grantd.rpc.v1.Request.health:type_name -> grantd.rpc.v1.HealthRequest
-	77,  // 51: grantd.rpc.v1.Request.export:type_name -> grantd.rpc.v1.ExportRequest
-	91,  // 52: grantd.rpc.v1.Request.check:type_name -> grantd.rpc.v1.CheckRequest
-	44,  // 53: grantd.rpc.v1.Request.handover:type_name -> grantd.rpc.v1.HandoverRequest
+	39,  // 43: grantd.rpc.v1.Request.replaced:type_name -> grantd.rpc.v1.ReplacedRequest
+	36,  // 44: grantd.rpc.v1.Request.shard_page_of_grant:type_name -> grantd.rpc.v1.ShardPageRequest
+	68,  // 45: grantd.rpc.v1.Request.deliveries:type_name -> grantd.rpc.v1.DeliveriesRequest
+	68,  // 46: grantd.rpc.v1.Request.replay:type_name -> grantd.rpc.v1.DeliveriesRequest
+	70,  // 47: grantd.rpc.v1.Request.sealed:type_name -> grantd.rpc.v1.SealedRequest
+	72,  // 48: grantd.rpc.v1.Request.audit_append:type_name -> grantd.rpc.v1.AuditRequest
+	72,  // 49: grantd.rpc.v1.Request.audit_read:type_name -> grantd.rpc.v1.AuditRequest
+	74,  // 50: grantd.rpc.v1.Request.health:type_name -> grantd.rpc.v1.HealthRequest
+	79,  // 51: grantd.rpc.v1.Request.export:type_name -> grantd.rpc.v1.ExportRequest
+	93,  // 52: grantd.rpc.v1.Request.check:type_name -> grantd.rpc.v1.CheckRequest
+	46,  // 53: grantd.rpc.v1.Request.handover:type_name -> grantd.rpc.v1.HandoverRequest
 	13,  // 54: grantd.rpc.v1.Request.check_credential:type_name -> grantd.rpc.v1.Ref
-	35,  // 55: grantd.rpc.v1.Request.describe:type_name -> grantd.rpc.v1.DescribeRequest
+	37,  // 55: grantd.rpc.v1.Request.describe:type_name -> grantd.rpc.v1.DescribeRequest
 	13,  // 56: grantd.rpc.v1.Request.retry:type_name -> grantd.rpc.v1.Ref
-	93,  // 57: grantd.rpc.v1.Request.read_leases:type_name -> grantd.rpc.v1.ReadLeasesRequest
-	95,  // 58: grantd.rpc.v1.Request.agent_cancel:type_name -> grantd.rpc.v1.AgentCancelRequest
-	99,  // 59: grantd.rpc.v1.Request.erase:type_name -> grantd.rpc.v1.ErasureRequest
-	99,  // 60: grantd.rpc.v1.Request.revoking_users:type_name -> grantd.rpc.v1.ErasureRequest
-	77,  // 61: grantd.rpc.v1.Request.organisation_users:type_name -> grantd.rpc.v1.ExportRequest
-	74,  // 62: grantd.rpc.v1.Request.fitness:type_name -> grantd.rpc.v1.FitnessRequest
+	95,  // 57: grantd.rpc.v1.Request.read_leases:type_name -> grantd.rpc.v1.ReadLeasesRequest
+	97,  // 58: grantd.rpc.v1.Request.agent_cancel:type_name -> grantd.rpc.v1.AgentCancelRequest
+	101, // 59: grantd.rpc.v1.Request.erase:type_name -> grantd.rpc.v1.ErasureRequest
+	101, // 60: grantd.rpc.v1.Request.revoking_users:type_name -> grantd.rpc.v1.ErasureRequest
+	79,  // 61: grantd.rpc.v1.Request.organisation_users:type_name -> grantd.rpc.v1.ExportRequest
+	76,  // 62: grantd.rpc.v1.Request.fitness:type_name -> grantd.rpc.v1.FitnessRequest
 	13,  // 63: grantd.rpc.v1.Request.replica_account:type_name -> grantd.rpc.v1.Ref
-	76,  // 64: grantd.rpc.v1.Request.forwarded:type_name -> grantd.rpc.v1.ForwardedRequest
+	78,  // 64: grantd.rpc.v1.Request.forwarded:type_name -> grantd.rpc.v1.ForwardedRequest
 	5,   // 65: grantd.rpc.v1.Response.hello:type_name -> grantd.rpc.v1.ServerHello
 	9,   // 66: grantd.rpc.v1.Response.go_away:type_name -> grantd.rpc.v1.GoAway
 	8,   // 67: grantd.rpc.v1.Response.pong:type_name -> grantd.rpc.v1.Pong
@@ -9645,31 +9777,31 @@ var file_rpc_proto_depIdxs = []int32{
 	17,  // 69: grantd.rpc.v1.Response.token:type_name -> grantd.rpc.v1.Token
 	25,  // 70: grantd.rpc.v1.Response.account:type_name -> grantd.rpc.v1.Account
 	24,  // 71: grantd.rpc.v1.Response.imported:type_name -> grantd.rpc.v1.Imported
-	30,  // 72: grantd.rpc.v1.Response.history:type_name -> grantd.rpc.v1.History
-	33,  // 73: grantd.rpc.v1.Response.page:type_name -> grantd.rpc.v1.Page
-	40,  // 74: grantd.rpc.v1.Response.fate:type_name -> grantd.rpc.v1.Fate
-	42,  // 75: grantd.rpc.v1.Response.taken:type_name -> grantd.rpc.v1.Taken
-	80,  // 76: grantd.rpc.v1.Response.written:type_name -> grantd.rpc.v1.Written
-	82,  // 77: grantd.rpc.v1.Response.joined:type_name -> grantd.rpc.v1.Joined
-	84,  // 78: grantd.rpc.v1.Response.promised:type_name -> grantd.rpc.v1.Promised
-	86,  // 79: grantd.rpc.v1.Response.status:type_name -> grantd.rpc.v1.Status
-	64,  // 80: grantd.rpc.v1.Response.outbox:type_name -> grantd.rpc.v1.Outbox
-	59,  // 81: grantd.rpc.v1.Response.noted:type_name -> grantd.rpc.v1.Noted
-	49,  // 82: grantd.rpc.v1.Response.holders:type_name -> grantd.rpc.v1.Holders
-	51,  // 83: grantd.rpc.v1.Response.users:type_name -> grantd.rpc.v1.Users
-	67,  // 84: grantd.rpc.v1.Response.deliveries:type_name -> grantd.rpc.v1.Deliveries
-	69,  // 85: grantd.rpc.v1.Response.sealed:type_name -> grantd.rpc.v1.Sealed
-	71,  // 86: grantd.rpc.v1.Response.audit:type_name -> grantd.rpc.v1.Audit
-	73,  // 87: grantd.rpc.v1.Response.health:type_name -> grantd.rpc.v1.Health
-	78,  // 88: grantd.rpc.v1.Response.exported:type_name -> grantd.rpc.v1.Exported
-	92,  // 89: grantd.rpc.v1.Response.checked:type_name -> grantd.rpc.v1.Checked
+	32,  // 72: grantd.rpc.v1.Response.history:type_name -> grantd.rpc.v1.History
+	35,  // 73: grantd.rpc.v1.Response.page:type_name -> grantd.rpc.v1.Page
+	42,  // 74: grantd.rpc.v1.Response.fate:type_name -> grantd.rpc.v1.Fate
+	44,  // 75: grantd.rpc.v1.Response.taken:type_name -> grantd.rpc.v1.Taken
+	82,  // 76: grantd.rpc.v1.Response.written:type_name -> grantd.rpc.v1.Written
+	84,  // 77: grantd.rpc.v1.Response.joined:type_name -> grantd.rpc.v1.Joined
+	86,  // 78: grantd.rpc.v1.Response.promised:type_name -> grantd.rpc.v1.Promised
+	88,  // 79: grantd.rpc.v1.Response.status:type_name -> grantd.rpc.v1.Status
+	66,  // 80: grantd.rpc.v1.Response.outbox:type_name -> grantd.rpc.v1.Outbox
+	61,  // 81: grantd.rpc.v1.Response.noted:type_name -> grantd.rpc.v1.Noted
+	51,  // 82: grantd.rpc.v1.Response.holders:type_name -> grantd.rpc.v1.Holders
+	53,  // 83: grantd.rpc.v1.Response.users:type_name -> grantd.rpc.v1.Users
+	69,  // 84: grantd.rpc.v1.Response.deliveries:type_name -> grantd.rpc.v1.Deliveries
+	71,  // 85: grantd.rpc.v1.Response.sealed:type_name -> grantd.rpc.v1.Sealed
+	73,  // 86: grantd.rpc.v1.Response.audit:type_name -> grantd.rpc.v1.Audit
+	75,  // 87: grantd.rpc.v1.Response.health:type_name -> grantd.rpc.v1.Health
+	80,  // 88: grantd.rpc.v1.Response.exported:type_name -> grantd.rpc.v1.Exported
+	94,  // 89: grantd.rpc.v1.Response.checked:type_name -> grantd.rpc.v1.Checked
 	22,  // 90: grantd.rpc.v1.Response.exchanged:type_name -> grantd.rpc.v1.Exchanged
-	38,  // 91: grantd.rpc.v1.Response.noticed:type_name -> grantd.rpc.v1.Noticed
-	94,  // 92: grantd.rpc.v1.Response.read_leases:type_name -> grantd.rpc.v1.ReadLeases
-	96,  // 93: grantd.rpc.v1.Response.agent_cancelled:type_name -> grantd.rpc.v1.AgentCancelled
-	100, // 94: grantd.rpc.v1.Response.erasure:type_name -> grantd.rpc.v1.Erasure
-	98,  // 95: grantd.rpc.v1.Response.led_shards:type_name -> grantd.rpc.v1.LedShards
-	75,  // 96: grantd.rpc.v1.Response.fitness:type_name -> grantd.rpc.v1.Fitness
+	40,  // 91: grantd.rpc.v1.Response.noticed:type_name -> grantd.rpc.v1.Noticed
+	96,  // 92: grantd.rpc.v1.Response.read_leases:type_name -> grantd.rpc.v1.ReadLeases
+	98,  // 93: grantd.rpc.v1.Response.agent_cancelled:type_name -> grantd.rpc.v1.AgentCancelled
+	102, // 94: grantd.rpc.v1.Response.erasure:type_name -> grantd.rpc.v1.Erasure
+	100, // 95: grantd.rpc.v1.Response.led_shards:type_name -> grantd.rpc.v1.LedShards
+	77,  // 96: grantd.rpc.v1.Response.fitness:type_name -> grantd.rpc.v1.Fitness
 	0,   // 97: grantd.rpc.v1.Error.code:type_name -> grantd.rpc.v1.Code
 	12,  // 98: grantd.rpc.v1.Error.unavailable:type_name -> grantd.rpc.v1.Unavailable
 	0,   // 99: grantd.rpc.v1.Error.exact:type_name -> grantd.rpc.v1.Code
@@ -9677,110 +9809,114 @@ var file_rpc_proto_depIdxs = []int32{
 	13,  // 101: grantd.rpc.v1.TokenRequest.ref:type_name -> grantd.rpc.v1.Ref
 	13,  // 102: grantd.rpc.v1.NarrowTokenRequest.ref:type_name -> grantd.rpc.v1.Ref
 	16,  // 103: grantd.rpc.v1.NarrowTokenRequest.narrowing:type_name -> grantd.rpc.v1.Narrowing
-	116, // 104: grantd.rpc.v1.Token.expires_at:type_name -> google.protobuf.Timestamp
+	118, // 104: grantd.rpc.v1.Token.expires_at:type_name -> google.protobuf.Timestamp
 	18,  // 105: grantd.rpc.v1.Token.api_errors:type_name -> grantd.rpc.v1.APIErrors
-	116, // 106: grantd.rpc.v1.Token.replaces_at:type_name -> google.protobuf.Timestamp
+	118, // 106: grantd.rpc.v1.Token.replaces_at:type_name -> google.protobuf.Timestamp
 	16,  // 107: grantd.rpc.v1.Token.narrowing:type_name -> grantd.rpc.v1.Narrowing
-	101, // 108: grantd.rpc.v1.Token.secrets:type_name -> grantd.rpc.v1.Token.SecretsEntry
-	116, // 109: grantd.rpc.v1.Token.account_changed_at:type_name -> google.protobuf.Timestamp
+	103, // 108: grantd.rpc.v1.Token.secrets:type_name -> grantd.rpc.v1.Token.SecretsEntry
+	118, // 109: grantd.rpc.v1.Token.account_changed_at:type_name -> google.protobuf.Timestamp
 	13,  // 110: grantd.rpc.v1.RefreshRequest.ref:type_name -> grantd.rpc.v1.Ref
 	13,  // 111: grantd.rpc.v1.ImportRequest.ref:type_name -> grantd.rpc.v1.Ref
-	116, // 112: grantd.rpc.v1.ImportRequest.expires_at:type_name -> google.protobuf.Timestamp
-	102, // 113: grantd.rpc.v1.ImportRequest.variables:type_name -> grantd.rpc.v1.ImportRequest.VariablesEntry
-	103, // 114: grantd.rpc.v1.ImportRequest.facts:type_name -> grantd.rpc.v1.ImportRequest.FactsEntry
-	116, // 115: grantd.rpc.v1.ImportRequest.refresh_expires_at:type_name -> google.protobuf.Timestamp
-	104, // 116: grantd.rpc.v1.ImportRequest.labels:type_name -> grantd.rpc.v1.ImportRequest.LabelsEntry
-	105, // 117: grantd.rpc.v1.ImportRequest.further_secrets:type_name -> grantd.rpc.v1.ImportRequest.FurtherSecretsEntry
+	118, // 112: grantd.rpc.v1.ImportRequest.expires_at:type_name -> google.protobuf.Timestamp
+	104, // 113: grantd.rpc.v1.ImportRequest.variables:type_name -> grantd.rpc.v1.ImportRequest.VariablesEntry
+	105, // 114: grantd.rpc.v1.ImportRequest.facts:type_name -> grantd.rpc.v1.ImportRequest.FactsEntry
+	118, // 115: grantd.rpc.v1.ImportRequest.refresh_expires_at:type_name -> google.protobuf.Timestamp
+	106, // 116: grantd.rpc.v1.ImportRequest.labels:type_name -> grantd.rpc.v1.ImportRequest.LabelsEntry
+	107, // 117: grantd.rpc.v1.ImportRequest.further_secrets:type_name -> grantd.rpc.v1.ImportRequest.FurtherSecretsEntry
 	13,  // 118: grantd.rpc.v1.ExchangeRequest.ref:type_name -> grantd.rpc.v1.Ref
-	106, // 119: grantd.rpc.v1.ExchangeRequest.labels:type_name -> grantd.rpc.v1.ExchangeRequest.LabelsEntry
-	107, // 120: grantd.rpc.v1.ExchangeRequest.variables:type_name -> grantd.rpc.v1.ExchangeRequest.VariablesEntry
+	108, // 119: grantd.rpc.v1.ExchangeRequest.labels:type_name -> grantd.rpc.v1.ExchangeRequest.LabelsEntry
+	109, // 120: grantd.rpc.v1.ExchangeRequest.variables:type_name -> grantd.rpc.v1.ExchangeRequest.VariablesEntry
 	25,  // 121: grantd.rpc.v1.Exchanged.account:type_name -> grantd.rpc.v1.Account
 	20,  // 122: grantd.rpc.v1.ImportNewerRequest.import:type_name -> grantd.rpc.v1.ImportRequest
 	25,  // 123: grantd.rpc.v1.Imported.account:type_name -> grantd.rpc.v1.Account
 	13,  // 124: grantd.rpc.v1.Account.ref:type_name -> grantd.rpc.v1.Ref
-	116, // 125: grantd.rpc.v1.Account.expires_at:type_name -> google.protobuf.Timestamp
-	116, // 126: grantd.rpc.v1.Account.refresh_expires_at:type_name -> google.protobuf.Timestamp
-	116, // 127: grantd.rpc.v1.Account.next_refresh_at:type_name -> google.protobuf.Timestamp
-	116, // 128: grantd.rpc.v1.Account.last_refresh_at:type_name -> google.protobuf.Timestamp
-	116, // 129: grantd.rpc.v1.Account.created_at:type_name -> google.protobuf.Timestamp
-	116, // 130: grantd.rpc.v1.Account.updated_at:type_name -> google.protobuf.Timestamp
-	108, // 131: grantd.rpc.v1.Account.variables:type_name -> grantd.rpc.v1.Account.VariablesEntry
-	109, // 132: grantd.rpc.v1.Account.facts:type_name -> grantd.rpc.v1.Account.FactsEntry
-	116, // 133: grantd.rpc.v1.Account.adopted_at:type_name -> google.protobuf.Timestamp
-	116, // 134: grantd.rpc.v1.Account.logins:type_name -> google.protobuf.Timestamp
-	116, // 135: grantd.rpc.v1.Account.credential_expires_at:type_name -> google.protobuf.Timestamp
-	110, // 136: grantd.rpc.v1.Account.labels:type_name -> grantd.rpc.v1.Account.LabelsEntry
-	116, // 137: grantd.rpc.v1.Account.handed_back_at:type_name -> google.protobuf.Timestamp
-	116, // 138: grantd.rpc.v1.Account.handover_since:type_name -> google.protobuf.Timestamp
-	116, // 139: grantd.rpc.v1.Account.checked_at:type_name -> google.protobuf.Timestamp
-	116, // 140: grantd.rpc.v1.Account.refused_since:type_name -> google.protobuf.Timestamp
-	28,  // 141: grantd.rpc.v1.Account.wait:type_name -> grantd.rpc.v1.Wait
-	116, // 142: grantd.rpc.v1.Account.retry_at:type_name -> google.protobuf.Timestamp
-	116, // 143: grantd.rpc.v1.Account.retries_since:type_name -> google.protobuf.Timestamp
-	56,  // 144: grantd.rpc.v1.Account.calls:type_name -> grantd.rpc.v1.Calls
-	26,  // 145: grantd.rpc.v1.Account.holder:type_name -> grantd.rpc.v1.Holder
-	27,  // 146: grantd.rpc.v1.Account.organisations:type_name -> grantd.rpc.v1.Organisation
-	58,  // 147: grantd.rpc.v1.Account.unusable:type_name -> grantd.rpc.v1.Unusable
-	116, // 148: grantd.rpc.v1.Account.refusal_believed_at:type_name -> google.protobuf.Timestamp
-	116, // 149: grantd.rpc.v1.Wait.until:type_name -> google.protobuf.Timestamp
-	13,  // 150: grantd.rpc.v1.HistoryRequest.ref:type_name -> grantd.rpc.v1.Ref
-	31,  // 151: grantd.rpc.v1.History.lines:type_name -> grantd.rpc.v1.Line
-	116, // 152: grantd.rpc.v1.Line.at:type_name -> google.protobuf.Timestamp
-	13,  // 153: grantd.rpc.v1.ListRequest.after:type_name -> grantd.rpc.v1.Ref
-	111, // 154: grantd.rpc.v1.ListRequest.facts:type_name -> grantd.rpc.v1.ListRequest.FactsEntry
-	112, // 155: grantd.rpc.v1.ListRequest.variables:type_name -> grantd.rpc.v1.ListRequest.VariablesEntry
-	113, // 156: grantd.rpc.v1.ListRequest.labels:type_name -> grantd.rpc.v1.ListRequest.LabelsEntry
-	25,  // 157: grantd.rpc.v1.Page.accounts:type_name -> grantd.rpc.v1.Account
-	13,  // 158: grantd.rpc.v1.Page.next:type_name -> grantd.rpc.v1.Ref
-	32,  // 159: grantd.rpc.v1.ShardPageRequest.list:type_name -> grantd.rpc.v1.ListRequest
-	13,  // 160: grantd.rpc.v1.DescribeRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 161: grantd.rpc.v1.NoticeRequest.ref:type_name -> grantd.rpc.v1.Ref
-	116, // 162: grantd.rpc.v1.NoticeRequest.occurred_at:type_name -> google.protobuf.Timestamp
-	13,  // 163: grantd.rpc.v1.ReplacedRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 164: grantd.rpc.v1.FateRequest.ref:type_name -> grantd.rpc.v1.Ref
-	1,   // 165: grantd.rpc.v1.Fate.state:type_name -> grantd.rpc.v1.Fate.State
-	13,  // 166: grantd.rpc.v1.OfferRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 167: grantd.rpc.v1.DisconnectRequest.ref:type_name -> grantd.rpc.v1.Ref
-	116, // 168: grantd.rpc.v1.DisconnectRequest.unless_connected_since:type_name -> google.protobuf.Timestamp
-	13,  // 169: grantd.rpc.v1.HandoverRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 170: grantd.rpc.v1.AdoptRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 171: grantd.rpc.v1.RenameRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 172: grantd.rpc.v1.EditRequest.ref:type_name -> grantd.rpc.v1.Ref
-	114, // 173: grantd.rpc.v1.EditRequest.labels:type_name -> grantd.rpc.v1.EditRequest.LabelsEntry
-	13,  // 174: grantd.rpc.v1.HoldersRequest.but:type_name -> grantd.rpc.v1.Ref
-	13,  // 175: grantd.rpc.v1.HandoutRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 176: grantd.rpc.v1.LinkEndRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 177: grantd.rpc.v1.ScopeRefusalRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 178: grantd.rpc.v1.CallsRequest.ref:type_name -> grantd.rpc.v1.Ref
-	56,  // 179: grantd.rpc.v1.CallsRequest.calls:type_name -> grantd.rpc.v1.Calls
-	57,  // 180: grantd.rpc.v1.Calls.failures:type_name -> grantd.rpc.v1.CallFailure
-	116, // 181: grantd.rpc.v1.Calls.failing_since:type_name -> google.protobuf.Timestamp
-	116, // 182: grantd.rpc.v1.Calls.since:type_name -> google.protobuf.Timestamp
-	116, // 183: grantd.rpc.v1.Calls.succeeded_at:type_name -> google.protobuf.Timestamp
-	116, // 184: grantd.rpc.v1.CallFailure.first_at:type_name -> google.protobuf.Timestamp
-	116, // 185: grantd.rpc.v1.CallFailure.last_at:type_name -> google.protobuf.Timestamp
-	116, // 186: grantd.rpc.v1.CallFailure.ended_at:type_name -> google.protobuf.Timestamp
-	116, // 187: grantd.rpc.v1.Unusable.since:type_name -> google.protobuf.Timestamp
-	60,  // 188: grantd.rpc.v1.TellRequest.put:type_name -> grantd.rpc.v1.PutRequest
-	62,  // 189: grantd.rpc.v1.TellRequest.events:type_name -> grantd.rpc.v1.Event
-	13,  // 190: grantd.rpc.v1.Event.ref:type_name -> grantd.rpc.v1.Ref
-	116, // 191: grantd.rpc.v1.Event.at:type_name -> google.protobuf.Timestamp
-	115, // 192: grantd.rpc.v1.Event.labels:type_name -> grantd.rpc.v1.Event.LabelsEntry
-	65,  // 193: grantd.rpc.v1.Outbox.events:type_name -> grantd.rpc.v1.StoredEvent
-	62,  // 194: grantd.rpc.v1.StoredEvent.event:type_name -> grantd.rpc.v1.Event
-	2,   // 195: grantd.rpc.v1.ForwardedRequest.request:type_name -> grantd.rpc.v1.Request
-	87,  // 196: grantd.rpc.v1.Status.groups:type_name -> grantd.rpc.v1.GroupStatus
-	88,  // 197: grantd.rpc.v1.GroupStatus.end:type_name -> grantd.rpc.v1.LogEnd
-	10,  // 198: grantd.rpc.v1.SnapshotPart.error:type_name -> grantd.rpc.v1.Error
-	2,   // 199: grantd.rpc.v1.Actors.Exchange:input_type -> grantd.rpc.v1.Request
-	89,  // 200: grantd.rpc.v1.Actors.Snapshot:input_type -> grantd.rpc.v1.SnapshotRequest
-	3,   // 201: grantd.rpc.v1.Actors.Exchange:output_type -> grantd.rpc.v1.Response
-	90,  // 202: grantd.rpc.v1.Actors.Snapshot:output_type -> grantd.rpc.v1.SnapshotPart
-	201, // [201:203] is the sub-list for method output_type
-	199, // [199:201] is the sub-list for method input_type
-	199, // [199:199] is the sub-list for extension type_name
-	199, // [199:199] is the sub-list for extension extendee
-	0,   // [0:199] is the sub-list for field type_name
+	118, // 125: grantd.rpc.v1.Account.expires_at:type_name -> google.protobuf.Timestamp
+	118, // 126: grantd.rpc.v1.Account.refresh_expires_at:type_name -> google.protobuf.Timestamp
+	118, // 127: grantd.rpc.v1.Account.next_refresh_at:type_name -> google.protobuf.Timestamp
+	118, // 128: grantd.rpc.v1.Account.last_refresh_at:type_name -> google.protobuf.Timestamp
+	118, // 129: grantd.rpc.v1.Account.created_at:type_name -> google.protobuf.Timestamp
+	118, // 130: grantd.rpc.v1.Account.updated_at:type_name -> google.protobuf.Timestamp
+	110, // 131: grantd.rpc.v1.Account.variables:type_name -> grantd.rpc.v1.Account.VariablesEntry
+	111, // 132: grantd.rpc.v1.Account.facts:type_name -> grantd.rpc.v1.Account.FactsEntry
+	118, // 133: grantd.rpc.v1.Account.adopted_at:type_name -> google.protobuf.Timestamp
+	118, // 134: grantd.rpc.v1.Account.logins:type_name -> google.protobuf.Timestamp
+	118, // 135: grantd.rpc.v1.Account.credential_expires_at:type_name -> google.protobuf.Timestamp
+	112, // 136: grantd.rpc.v1.Account.labels:type_name -> grantd.rpc.v1.Account.LabelsEntry
+	118, // 137: grantd.rpc.v1.Account.handed_back_at:type_name -> google.protobuf.Timestamp
+	118, // 138: grantd.rpc.v1.Account.handover_since:type_name -> google.protobuf.Timestamp
+	118, // 139: grantd.rpc.v1.Account.checked_at:type_name -> google.protobuf.Timestamp
+	118, // 140: grantd.rpc.v1.Account.refused_since:type_name -> google.protobuf.Timestamp
+	30,  // 141: grantd.rpc.v1.Account.wait:type_name -> grantd.rpc.v1.Wait
+	118, // 142: grantd.rpc.v1.Account.retry_at:type_name -> google.protobuf.Timestamp
+	118, // 143: grantd.rpc.v1.Account.retries_since:type_name -> google.protobuf.Timestamp
+	58,  // 144: grantd.rpc.v1.Account.calls:type_name -> grantd.rpc.v1.Calls
+	28,  // 145: grantd.rpc.v1.Account.holder:type_name -> grantd.rpc.v1.Holder
+	29,  // 146: grantd.rpc.v1.Account.organisations:type_name -> grantd.rpc.v1.Organisation
+	60,  // 147: grantd.rpc.v1.Account.unusable:type_name -> grantd.rpc.v1.Unusable
+	118, // 148: grantd.rpc.v1.Account.refusal_believed_at:type_name -> google.protobuf.Timestamp
+	26,  // 149: grantd.rpc.v1.Account.connection_log:type_name -> grantd.rpc.v1.ConnectionLog
+	27,  // 150: grantd.rpc.v1.ConnectionLog.entries:type_name -> grantd.rpc.v1.ConnectionEntry
+	118, // 151: grantd.rpc.v1.ConnectionLog.complete_since:type_name -> google.protobuf.Timestamp
+	118, // 152: grantd.rpc.v1.ConnectionEntry.at:type_name -> google.protobuf.Timestamp
+	118, // 153: grantd.rpc.v1.Wait.until:type_name -> google.protobuf.Timestamp
+	13,  // 154: grantd.rpc.v1.HistoryRequest.ref:type_name -> grantd.rpc.v1.Ref
+	33,  // 155: grantd.rpc.v1.History.lines:type_name -> grantd.rpc.v1.Line
+	118, // 156: grantd.rpc.v1.Line.at:type_name -> google.protobuf.Timestamp
+	13,  // 157: grantd.rpc.v1.ListRequest.after:type_name -> grantd.rpc.v1.Ref
+	113, // 158: grantd.rpc.v1.ListRequest.facts:type_name -> grantd.rpc.v1.ListRequest.FactsEntry
+	114, // 159: grantd.rpc.v1.ListRequest.variables:type_name -> grantd.rpc.v1.ListRequest.VariablesEntry
+	115, // 160: grantd.rpc.v1.ListRequest.labels:type_name -> grantd.rpc.v1.ListRequest.LabelsEntry
+	25,  // 161: grantd.rpc.v1.Page.accounts:type_name -> grantd.rpc.v1.Account
+	13,  // 162: grantd.rpc.v1.Page.next:type_name -> grantd.rpc.v1.Ref
+	34,  // 163: grantd.rpc.v1.ShardPageRequest.list:type_name -> grantd.rpc.v1.ListRequest
+	13,  // 164: grantd.rpc.v1.DescribeRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 165: grantd.rpc.v1.NoticeRequest.ref:type_name -> grantd.rpc.v1.Ref
+	118, // 166: grantd.rpc.v1.NoticeRequest.occurred_at:type_name -> google.protobuf.Timestamp
+	13,  // 167: grantd.rpc.v1.ReplacedRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 168: grantd.rpc.v1.FateRequest.ref:type_name -> grantd.rpc.v1.Ref
+	1,   // 169: grantd.rpc.v1.Fate.state:type_name -> grantd.rpc.v1.Fate.State
+	13,  // 170: grantd.rpc.v1.OfferRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 171: grantd.rpc.v1.DisconnectRequest.ref:type_name -> grantd.rpc.v1.Ref
+	118, // 172: grantd.rpc.v1.DisconnectRequest.unless_connected_since:type_name -> google.protobuf.Timestamp
+	13,  // 173: grantd.rpc.v1.HandoverRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 174: grantd.rpc.v1.AdoptRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 175: grantd.rpc.v1.RenameRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 176: grantd.rpc.v1.EditRequest.ref:type_name -> grantd.rpc.v1.Ref
+	116, // 177: grantd.rpc.v1.EditRequest.labels:type_name -> grantd.rpc.v1.EditRequest.LabelsEntry
+	13,  // 178: grantd.rpc.v1.HoldersRequest.but:type_name -> grantd.rpc.v1.Ref
+	13,  // 179: grantd.rpc.v1.HandoutRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 180: grantd.rpc.v1.LinkEndRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 181: grantd.rpc.v1.ScopeRefusalRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 182: grantd.rpc.v1.CallsRequest.ref:type_name -> grantd.rpc.v1.Ref
+	58,  // 183: grantd.rpc.v1.CallsRequest.calls:type_name -> grantd.rpc.v1.Calls
+	59,  // 184: grantd.rpc.v1.Calls.failures:type_name -> grantd.rpc.v1.CallFailure
+	118, // 185: grantd.rpc.v1.Calls.failing_since:type_name -> google.protobuf.Timestamp
+	118, // 186: grantd.rpc.v1.Calls.since:type_name -> google.protobuf.Timestamp
+	118, // 187: grantd.rpc.v1.Calls.succeeded_at:type_name -> google.protobuf.Timestamp
+	118, // 188: grantd.rpc.v1.CallFailure.first_at:type_name -> google.protobuf.Timestamp
+	118, // 189: grantd.rpc.v1.CallFailure.last_at:type_name -> google.protobuf.Timestamp
+	118, // 190: grantd.rpc.v1.CallFailure.ended_at:type_name -> google.protobuf.Timestamp
+	118, // 191: grantd.rpc.v1.Unusable.since:type_name -> google.protobuf.Timestamp
+	62,  // 192: grantd.rpc.v1.TellRequest.put:type_name -> grantd.rpc.v1.PutRequest
+	64,  // 193: grantd.rpc.v1.TellRequest.events:type_name -> grantd.rpc.v1.Event
+	13,  // 194: grantd.rpc.v1.Event.ref:type_name -> grantd.rpc.v1.Ref
+	118, // 195: grantd.rpc.v1.Event.at:type_name -> google.protobuf.Timestamp
+	117, // 196: grantd.rpc.v1.Event.labels:type_name -> grantd.rpc.v1.Event.LabelsEntry
+	67,  // 197: grantd.rpc.v1.Outbox.events:type_name -> grantd.rpc.v1.StoredEvent
+	64,  // 198: grantd.rpc.v1.StoredEvent.event:type_name -> grantd.rpc.v1.Event
+	2,   // 199: grantd.rpc.v1.ForwardedRequest.request:type_name -> grantd.rpc.v1.Request
+	89,  // 200: grantd.rpc.v1.Status.groups:type_name -> grantd.rpc.v1.GroupStatus
+	90,  // 201: grantd.rpc.v1.GroupStatus.end:type_name -> grantd.rpc.v1.LogEnd
+	10,  // 202: grantd.rpc.v1.SnapshotPart.error:type_name -> grantd.rpc.v1.Error
+	2,   // 203: grantd.rpc.v1.Actors.Exchange:input_type -> grantd.rpc.v1.Request
+	91,  // 204: grantd.rpc.v1.Actors.Snapshot:input_type -> grantd.rpc.v1.SnapshotRequest
+	3,   // 205: grantd.rpc.v1.Actors.Exchange:output_type -> grantd.rpc.v1.Response
+	92,  // 206: grantd.rpc.v1.Actors.Snapshot:output_type -> grantd.rpc.v1.SnapshotPart
+	205, // [205:207] is the sub-list for method output_type
+	203, // [203:205] is the sub-list for method input_type
+	203, // [203:203] is the sub-list for extension type_name
+	203, // [203:203] is the sub-list for extension extendee
+	0,   // [0:203] is the sub-list for field type_name
 }
 
 func init() { file_rpc_proto_init() }
@@ -9891,17 +10027,17 @@ func file_rpc_proto_init() {
 	}
 	file_rpc_proto_msgTypes[17].OneofWrappers = []any{}
 	file_rpc_proto_msgTypes[23].OneofWrappers = []any{}
-	file_rpc_proto_msgTypes[30].OneofWrappers = []any{}
-	file_rpc_proto_msgTypes[41].OneofWrappers = []any{}
-	file_rpc_proto_msgTypes[45].OneofWrappers = []any{}
-	file_rpc_proto_msgTypes[60].OneofWrappers = []any{}
+	file_rpc_proto_msgTypes[32].OneofWrappers = []any{}
+	file_rpc_proto_msgTypes[43].OneofWrappers = []any{}
+	file_rpc_proto_msgTypes[47].OneofWrappers = []any{}
+	file_rpc_proto_msgTypes[62].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_rpc_proto_rawDesc), len(file_rpc_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   114,
+			NumMessages:   116,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -87,6 +87,7 @@ export type Account = {
   created_at: (string | null)
   /** When the account last changed. */
   updated_at: (string | null)
+  connection_log?: ConnectionLog
   /** Present if the account was restored from a backup. `waiting` means that its refresh token has not been tried yet. `unchecked` means that it has no refresh token to try. `live` means that the provider has issued a new token since the restore. */
   restored?: ("waiting" | "unchecked" | "live")
   /** Present and true if grantd lets the access token expire, because nobody has used the account lately. The next caller then waits for one refresh. */
@@ -191,6 +192,8 @@ export type AccountPatch = {
   created_at?: unknown
   /** Read-only. It is accepted so that you can send back the answer of a GET. */
   updated_at?: unknown
+  /** Read-only. It is accepted so that you can send back the answer of a GET. */
+  connection_log?: unknown
   /** Read-only. It is accepted so that you can send back the answer of a GET. */
   restored?: unknown
   /** Read-only. It is accepted so that you can send back the answer of a GET. */
@@ -1101,6 +1104,14 @@ export type Connection = {
   credential_expires_at?: string
 }
 
+/** A connect, a change of the holder or a disconnect. */
+export type ConnectionEntry = {
+  /** When it happened. For a change of the holder, this is when grantd noticed it. */
+  at: string
+  /** connected, reconnected, imported, holder_changed, disconnected, connected_or_imported; later versions can add values. */
+  what: string
+}
+
 /** A page of a session's accounts. */
 export type ConnectionList = {
   /** The accounts. */
@@ -1109,6 +1120,16 @@ export type ConnectionList = {
   allow: Array<string>
   /** Send this as `cursor` to get the next page. It is empty on the last page. */
   next_cursor: string
+}
+
+/** Has the last connects, changes of the holder and disconnects of an account. Refreshes do not push them out. An account lacks this field until release 1.4.0 or later has written to it, and while an earlier release answers for it. */
+export type ConnectionLog = {
+  /** The last three entries of each kind, newest first. */
+  entries: Array<ConnectionEntry>
+  /** Whether the log has recorded everything since the account was created. */
+  complete: boolean
+  /** The time after which an incomplete log has recorded everything. If an incomplete log lacks this field, even the newest entries may be missing. */
+  complete_since?: string
 }
 
 /** A grantd API key that was created, changed or rotated. */

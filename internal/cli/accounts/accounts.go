@@ -5,6 +5,7 @@ import (
 	"context"
 	"flag"
 	"fmt"
+	"io"
 	"maps"
 	"slices"
 	"strconv"
@@ -189,7 +190,7 @@ func Print(in *command.Input, asJSON bool, a wire.Account) error {
 	if a.User != "" || len(a.Labels) > 0 {
 		rows = append(rows, []string{"user", a.User}, []string{"labels", pairs(a.Labels)})
 	}
-	return output.Show(in.Stdout, asJSON, a, append(rows, profileRows(a)...)...)
+	return output.Show(in.Stdout, asJSON, a, slices.Concat(rows, profileRows(a), connectionRows(a.ConnectionLog))...)
 }
 
 func callFailureLine(f wire.CallFailure) string {
@@ -218,7 +219,11 @@ func accountsHistory() command.Command {
 		Name:  "history",
 		Args:  []string{"TENANT/ID"},
 		Short: "show what happened to an account, newest first",
+		Long: `An account keeps 256 lines. If older ones are gone, the table is followed by the account's last
+connects, changes of the holder and disconnects. grantd accounts show always prints those, also
+with --json.`,
 	}, func(c *client.Client, in *command.Input) command.Listing[wire.HistoryLine] {
+		var oldest uint64
 		return command.Listing[wire.HistoryLine]{
 			Member: "history",
 			Header: []string{"AT", "WHAT", "REASON", "GENERATION", "NODE", "DETAIL"},
@@ -227,7 +232,16 @@ func accountsHistory() command.Command {
 			},
 			Page: func(ctx context.Context, cursor string, limit int) ([]wire.HistoryLine, string, error) {
 				p, err := c.History(ctx, in.Arg(), cursor, limit)
+				if len(p.History) > 0 {
+					oldest = p.History[len(p.History)-1].Number
+				}
 				return p.History, p.NextCursor, err
+			},
+			Footer: func(ctx context.Context, w io.Writer) error {
+				if oldest == 0 {
+					return nil
+				}
+				return printConnectionLog(ctx, w, c, in.Arg())
 			},
 		}
 	})

@@ -35,6 +35,8 @@ type Listing[T any] struct {
 	Header []string
 	Row    func(T) []string
 	Page   func(ctx context.Context, cursor string, limit int) (items []T, next string, err error)
+	// Footer, if set, writes below a table that has reached the end of the list.
+	Footer func(ctx context.Context, w io.Writer) error
 }
 
 // ListCommand adds flags and call to c, which has a name and can have flags of its own.
@@ -91,6 +93,9 @@ func (l Listing[T]) print(ctx context.Context, in *Input, f listFlags) error {
 			return err
 		}
 		cursor, printed = next, printed+len(items)
+		if cursor == "" && !f.json && l.Footer != nil {
+			return l.Footer(ctx, w)
+		}
 		if cursor == "" || f.limit > 0 && printed >= f.limit {
 			return out.end(cursor)
 		}

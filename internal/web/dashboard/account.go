@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/display/connectiontext"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -21,6 +22,10 @@ type accountBody struct {
 	Scopes  []scope
 	History []historyLine
 	Older   string // the cursor of the older part of the history; empty: none
+
+	Connections []connectionEntry
+	// ConnectionCoverage says whether Connections may lack entries.
+	ConnectionCoverage string
 
 	// Checkable is set if grantd can check the credential at the provider.
 	Checkable bool
@@ -43,6 +48,26 @@ type scope struct {
 type historyLine struct {
 	wire.HistoryLine
 	Look string
+}
+
+type connectionEntry struct {
+	At          wire.Time
+	Label, Look string
+}
+
+// connectionsOf returns the entries of a log, which may be nil.
+func connectionsOf(log *wire.ConnectionLog) (all []connectionEntry) {
+	if log == nil {
+		return nil
+	}
+	for _, e := range log.Entries {
+		entry := connectionEntry{At: e.At, Label: connectiontext.Label(e.What)}
+		if e.What == wire.ConnectionHolderChanged {
+			entry.Look = "warn"
+		}
+		all = append(all, entry)
+	}
+	return all
 }
 
 const historyAtOnce = 50
@@ -85,6 +110,7 @@ func (v *visit) showAccount(code int, link *wire.Link) error {
 		Account: a, Status: facts.status(), Mark: accountMark(a), Kind: credentialTypeOf(a), Checkable: facts.checkable(),
 		Describable: facts.describable(), OmitsNames: facts.entry.OmitNames,
 		Link: link, Scopes: scopesOf(a), Older: history.NextCursor,
+		Connections: connectionsOf(a.ConnectionLog), ConnectionCoverage: connectiontext.Coverage(a.ConnectionLog, dayAndTime),
 		MayLink: v.can(wire.PermLinksCreate), MayRefresh: v.can(wire.PermTokensRead) || v.can(wire.PermAccountsWrite), MayWrite: v.can(wire.PermAccountsWrite),
 	}
 	if v.key.User != "" && a.User == "" { // a user cannot change a shared account

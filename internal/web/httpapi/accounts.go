@@ -430,6 +430,7 @@ func historyPage(values url.Values) (limit int, below uint64, err error) {
 func (req *request) accountOf(account model.AccountView) wire.Account {
 	shown := recordOf(account)
 	shown.Incident = req.a.incidentOf(&account.Account)
+	shown.ConnectionLog = connectionLogOf(account.ConnectionLog())
 	shown.Holder, shown.Organisations = profile.Shown(req.profileOf(&account.Account))
 	return shown
 }
@@ -462,6 +463,17 @@ func callFailuresOf(c *model.Calls) (all []wire.CallFailure) {
 		})
 	}
 	return all
+}
+
+func connectionLogOf(log *model.ConnectionLog) *wire.ConnectionLog {
+	if log == nil {
+		return nil
+	}
+	out := &wire.ConnectionLog{Entries: []wire.ConnectionEntry{}, Complete: log.Complete, CompleteSince: wire.At(log.CompleteSince)}
+	for _, e := range log.Entries {
+		out.Entries = append(out.Entries, wire.ConnectionEntry{At: wire.At(e.At), What: string(e.Kind)})
+	}
+	return out
 }
 
 func unusableOf(u model.Unusable) *wire.Unusable {

@@ -106,6 +106,10 @@ class AccountInfo:
     """When the account was created."""
     updated_at: datetime | None
     """When the account last changed."""
+    connection_log: ConnectionLog | None = None
+    """Has the last connects, changes of the holder and disconnects of an account. Refreshes do not
+    push them out. An account lacks this field until release 1.4.0 or later has written to it, and
+    while an earlier release answers for it."""
     restored: str | None = None
     """Present if the account was restored from a backup. `waiting` means that its refresh token has
     not been tried yet. `unchecked` means that it has no refresh token to try. `live` means that the
@@ -220,6 +224,32 @@ class ConfirmedLink:
     return_url: str | None = None
     """The link's `return_url`, with `status` and `account` in its query, if the link had one. Send
     the browser there."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConnectionEntry:
+    """A connect, a change of the holder or a disconnect."""
+
+    at: datetime
+    """When it happened. For a change of the holder, this is when grantd noticed it."""
+    what: str
+    """connected, reconnected, imported, holder_changed, disconnected, connected_or_imported; later
+    versions can add values."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConnectionLog:
+    """Has the last connects, changes of the holder and disconnects of an account. Refreshes do not
+    push them out. An account lacks this field until release 1.4.0 or later has written to it, and
+    while an earlier release answers for it."""
+
+    entries: list[ConnectionEntry]
+    """The last three entries of each kind, newest first."""
+    complete: bool
+    """Whether the log has recorded everything since the account was created."""
+    complete_since: datetime | None = None
+    """The time after which an incomplete log has recorded everything. If an incomplete log lacks
+    this field, even the newest entries may be missing."""
 
 
 @dataclass(frozen=True, kw_only=True)
