@@ -8,15 +8,20 @@ import (
 
 // grantSet has the grants of which the group has holders, so that most questions about a grant read
 // nothing: each import of a refresh token asks all groups. It is made when it is needed first, and
-// takes about 16 bytes of memory for each grant. A grant stays in it when its last holder goes.
+// takes about 16 bytes of memory for each grant. A grant stays in it when its last holder goes, so
+// the set is made again whenever it has doubled.
 type grantSet struct {
 	mu sync.RWMutex
 	// begun is true when changes are added to has; whole, when has also has what was stored
 	// before.
 	begun, whole bool
 	has          map[uint64]struct{}
-	epoch        int // counts the calls of forget
+	stored       int // the size of has when it became whole
+	epoch        int // counts how often the set was emptied
 }
+
+// spareGrants keeps a small set from being made again every few writes.
+const spareGrants = 64
 
 // grantIn returns the beginning of the grant's id in a key of a holder, which is as good as random.
 func grantIn(key []byte) (id uint64, ok bool) {
@@ -39,12 +44,20 @@ func (s *grantSet) add(ids []uint64) {
 	for _, id := range ids {
 		s.has[id] = struct{}{}
 	}
+	if s.whole && len(s.has) > 2*s.stored+spareGrants {
+		s.empty()
+	}
 }
 
 // forget empties the set after the state was replaced.
 func (s *grantSet) forget() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.empty()
+}
+
+// empty needs s.mu.
+func (s *grantSet) empty() {
 	s.begun, s.whole, s.has = false, false, nil
 	s.epoch++
 }
@@ -92,6 +105,6 @@ func (s *grantSet) fill(g *Group) error {
 	for _, id := range stored {
 		s.has[id] = struct{}{}
 	}
-	s.whole = true
+	s.whole, s.stored = true, len(s.has)
 	return nil
 }

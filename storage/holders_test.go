@@ -2,6 +2,7 @@ package storage
 
 import (
 	"bytes"
+	"encoding/binary"
 	"math/rand/v2"
 	"testing"
 
@@ -92,5 +93,23 @@ func TestHoldersOfASnapshotAreFound(t *testing.T) {
 	}
 	if after := holders(); before != 0 || after != 1 {
 		t.Errorf("%d accounts held the grant before the snapshot, and %d do after it", before, after)
+	}
+}
+
+func TestGrantsThatNobodyHoldsLeaveTheMemory(t *testing.T) {
+	g := openMem(t).Group(1)
+	c := model.Change{Ref: ref(1)}
+	for i := uint64(1); i <= 10*spareGrants; i++ {
+		c.After = account(c.Ref, t0)
+		c.After.State, c.After.Grant.ID = model.StateActive, binary.BigEndian.AppendUint64(nil, i)
+		c.After.Grant.ID = append(c.After.Grant.ID, make([]byte, grantIDLen-8)...)
+		written := change(t, g, i, c)
+		c.Before, c.Expect = &written, i
+		if n, err := g.Holders(model.GrantQuery{ID: written.Grant.ID, AtMost: 10}); err != nil || n != 1 {
+			t.Fatalf("grant %d has %d holders: %v", i, n, err)
+		}
+		if n := len(g.grants.has); n > 2*spareGrants {
+			t.Fatalf("the memory has %d grants for one account", n)
+		}
 	}
 }
