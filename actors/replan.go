@@ -38,6 +38,13 @@ func (r *replanner) written(in *integration.Integration) {
 	}
 }
 
+// deleted says that an integration was deleted.
+func (r *replanner) deleted(id string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	delete(r.versions, id)
+}
+
 // shardAcquired says that this node has taken a shard over.
 func (r *replanner) shardAcquired(shard int) {
 	r.mu.Lock()

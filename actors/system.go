@@ -321,7 +321,7 @@ func (s *System) Resume(integration string) {
 	s.admission.Changed(integration)
 	in, ok := s.integrations.Integration(integration)
 	if !ok {
-		s.incidents.Deleted(integration)
+		s.forgetIntegration(integration)
 		return
 	}
 	s.incidents.Changed(in)
@@ -332,6 +332,20 @@ func (s *System) Resume(integration string) {
 	s.replanner.written(in)
 	for _, sh := range s.shards {
 		sh.sched.Resume()
+	}
+}
+
+// forgetIntegration frees what the system keeps for an integration that was deleted. Tenants' own integrations come
+// and go with their tenants.
+func (s *System) forgetIntegration(id string) {
+	s.incidents.Deleted(id)
+	s.replanner.deleted(id)
+	s.omittingNames.Delete(id)
+	s.firstRefreshes.Forget(id)
+	for _, sh := range s.shards {
+		if x := sh.unidentified.Load(); x != nil {
+			x.forget(id)
+		}
 	}
 }
 

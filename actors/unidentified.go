@@ -57,16 +57,24 @@ func (r revokerAccounts) idsForClient(prefix string, in *integration.Integration
 // unidentifiedIndex has a shard's accounts that may await their person, during one term of its leader. It reads the
 // accounts of an integration when the first revocation asks for them. An entry is only a hint.
 type unidentifiedIndex struct {
-	// turn guards isRead. It is held while the store is read, which pauses, so it cannot be a mutex.
-	turn   chan struct{}
-	isRead map[string]bool // by integration
+	// turn is held while the store is read, which pauses, so it cannot be a mutex.
+	turn chan struct{}
 
-	mu   sync.Mutex
-	refs map[string]map[model.Ref]struct{} // by integration
+	mu     sync.Mutex
+	isRead map[string]bool                   // by integration
+	refs   map[string]map[model.Ref]struct{} // by integration
 }
 
 func newUnidentifiedIndex() *unidentifiedIndex {
 	return &unidentifiedIndex{turn: make(chan struct{}, 1), isRead: map[string]bool{}, refs: map[string]map[model.Ref]struct{}{}}
+}
+
+// forget drops the entries of a deleted integration.
+func (x *unidentifiedIndex) forget(id string) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	delete(x.isRead, id)
+	delete(x.refs, id)
 }
 
 // awaitsPerson reports whether a lookup may soon name the person of an account. A refresh can do that too, but waiting
@@ -97,10 +105,11 @@ func (sh *shard) readUnidentified(ctx context.Context, x *unidentifiedIndex, id 
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+	x.mu.Lock()
 	if x.isRead[id] {
+		x.mu.Unlock()
 		return nil
 	}
-	x.mu.Lock()
 	x.refs[id] = make(map[model.Ref]struct{})
 	x.mu.Unlock()
 	isCurrent := func() bool { return sh.owned() && sh.unidentified.Load() == x }
@@ -111,7 +120,11 @@ func (sh *shard) readUnidentified(ctx context.Context, x *unidentifiedIndex, id 
 	if err == nil && !isCurrent() {
 		err = model.ErrNotOwner
 	}
-	x.isRead[id] = err == nil
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if x.refs[id] != nil { // Otherwise the integration was deleted meanwhile.
+		x.isRead[id] = err == nil
+	}
 	return err
 }
 

@@ -136,6 +136,7 @@ func (c *Controller) Changed(integration string) {
 	c.lanes.Delete(l.laneKey)
 	c.lanes.Delete(laneKey{integration, model.WorkIntrospection})
 	l.close(c.Missing(integration))
+	c.lane(integration, model.WorkRevocation).tell(health.Woken{}) // It removes itself once it is obsolete.
 }
 
 // Missing is the refusal of work for an integration that does not exist.

@@ -26,6 +26,8 @@ type lane struct {
 	queues
 	retries  retries
 	wake     *time.Timer
+	removal  *time.Timer
+	failedAt time.Time          // of the last failed call
 	reopened chan struct{}      // is closed, and replaced, when a circuit closes
 	closed   *model.Unavailable // why the lane takes no more requests
 	after    []func()           // what runs when mu is unlocked
@@ -59,6 +61,22 @@ func (l *lane) do(fn func(now time.Time)) {
 	l.updateLimits(now)
 	fn(now)
 	l.fillPlaces(now)
+	if l.work == model.WorkRevocation {
+		l.removeIfObsolete(now)
+	}
+}
+
+// removeIfObsolete removes a lane that has no integration, no calls and no pause to keep. Revocations go on after the
+// deletion of their integration, so their lane cannot be closed with the others.
+func (l *lane) removeIfObsolete(now time.Time) {
+	if _, exists := l.c.Store.Integration(l.integration); exists || len(l.waiting) > 0 || l.inFlight > 0 {
+		return
+	}
+	if pause := l.failedAt.Add(l.c.Policy.MaxRetryAfter).Sub(now); pause > 0 {
+		l.setTimer(&l.removal, pause)
+		return
+	}
+	l.c.lanes.CompareAndDelete(l.laneKey, l)
 }
 
 func (l *lane) tell(e health.Event) { l.do(func(now time.Time) { l.step(e, now) }) }

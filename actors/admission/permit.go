@@ -125,6 +125,9 @@ func (p *Permit) Done(f *model.Failure, declined bool) health.Verdict {
 	}
 	verdict := health.Verdict{Failure: f}
 	p.do(func(l *lane, now time.Time) {
+		if f != nil {
+			l.failedAt = now
+		}
 		l.end(p, health.Answered{Request: &p.request, Failure: f, Declined: declined}, now)
 		verdict = p.request.Verdict
 	})

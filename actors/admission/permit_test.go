@@ -282,3 +282,25 @@ func TestLaneFollowsTheLeadersOfShards(t *testing.T) {
 		}
 	})
 }
+
+func TestRevocationsOfADeletedIntegrationKeepTheirPause(t *testing.T) {
+	onNode(t, func(t *testing.T, n *node) {
+		r := health.Request{Work: model.WorkRevocation, Integration: n.crm(), Account: client("a")}
+		revoke := func(result error) error { return n.controller.Call(t.Context(), r, func() error { return result }) }
+		if err := n.DeleteIntegration(t.Context(), "crm"); err != nil {
+			t.Fatal(err)
+		}
+		for i := range 20 {
+			r.Account = client(fmt.Sprint(i))
+			revoke(&model.Failure{Class: model.Transient, RetryAfter: time.Minute})
+		}
+		n.controller.Changed("crm")
+		if err := revoke(nil); model.CauseOf(err) != model.CauseRetryAfter {
+			t.Errorf("a revocation during the pause gets %v", err)
+		}
+		time.Sleep(2 * time.Minute)
+		if err := revoke(nil); err != nil {
+			t.Errorf("a revocation after the pause gets %v", err)
+		}
+	})
+}

@@ -119,6 +119,13 @@ func (f *FirstRefreshes) place(integration string, shard int, due, now time.Time
 	return turn
 }
 
+// Forget drops the turns of a deleted integration.
+func (f *FirstRefreshes) Forget(integration string) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	delete(f.next, integration)
+}
+
 // avoidCrowd draws an earlier time, and returns it if its second has far fewer refreshes than that of due.
 // Otherwise it returns due. The caller holds f.mu.
 func (f *FirstRefreshes) avoidCrowd(shard int, due, now time.Time) time.Time {
