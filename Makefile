@@ -117,7 +117,7 @@ chaos: ## as root: break a cluster of real processes in every way, RUNS times; F
 products: ## as root: install real products, and take accounts through their life cycle; ONLY=gitea, RECORD=1
 	$(GO) test -v -count 1 -timeout 2h -run 'TestLifeCycle/$(ONLY)' ./tests/products -live $(if $(RECORD),-update)
 
-SERIAL_PARTS := chaos products soak-kills soak-cluster soak-kubernetes soak-packages soak-outside
+SERIAL_PARTS := chaos products soak-kills soak-cluster soak-kubernetes soak-packages soak-ageing soak-outside
 SOAK_PARTS   := sim $(SERIAL_PARTS)
 
 # A part that fails does not stop the others. The last lines name each such part.
@@ -135,7 +135,7 @@ soak: ## as root: run for hours what is long by nature: sim, chaos, products and
 
 # As in the suites, a test whose program is missing fails.
 $(SOAK_PARTS): export TEST_PROGRAMS := all
-sim soak-packages: export GOGC := 400
+sim soak-packages soak-ageing: export GOGC := 400
 $(SERIAL_PARTS): deps
 
 soak-kills: ## kill a node 100 times at each step of a refresh, and during the revocation of 10,000 grants
@@ -154,6 +154,9 @@ soak-packages: ## run the random tests beside the code with many seeds
 	$(GO) test -count 1 -timeout 2h -run TestWhatWasEndedStaysEnded ./internal/registry/scenarios -ending.seeds $(SEEDS)
 	$(GO) test -count 1 -run TestEntriesReadForEachAccount ./actors/schedule -backlog.entries 1000000
 	$(GO) test -count 1 -timeout 2h -run TestNoGrantIsLostWhileAccountsChangeSides ./internal/cli -sides.seeds $(SEEDS)
+
+soak-ageing: ## let a node grow old in virtual time, and check that its store and its heap level off
+	$(GO) test -v -count 1 -timeout 2h -cpu 1 -run TestStoreAndHeapLevelOff ./tests/ageing -ageing.hours 240
 
 soak-outside: ## test with more outside programs: all pages in a browser, a firewall, MCP clients, Ruby and PHP
 	@scripts/setup soak

@@ -46,7 +46,7 @@ var suites = []*suite{
 		name: "simulations", about: "nodes and clusters in virtual time, with fixed seeds", quick: true,
 		env: lessGarbageCollection, flags: oneProcessor,
 		tests: []pattern{
-			"tests/sim", "tests/behaviour", "internal/node", "actors", "internal/connect/exchange", "cluster/consensus", "cluster/placement",
+			"tests/sim", "tests/behaviour", "tests/ageing", "internal/node", "actors", "internal/connect/exchange", "cluster/consensus", "cluster/placement",
 			"internal/fencing/scenarios", "actors/scenarios", "internal/registry/scenarios", "internal/connect/scenarios", "internal/events/scenarios",
 		},
 	},

@@ -1,6 +1,7 @@
 package nodetest
 
 import (
+	"context"
 	"net/http"
 	"net/url"
 	"path"
@@ -42,7 +43,9 @@ type Visit struct {
 // Follow lets a customer follow a link at a node. link is its address or its secret.
 func (c *Cluster) Follow(at, link string) *Visit {
 	c.T.Helper()
-	started, err := c.Core(at).Connect.Start(Within(c.T, 10*time.Second), path.Base(link), "", nil)
+	ctx, cancel := context.WithTimeout(c.T.Context(), 10*time.Second)
+	defer cancel()
+	started, err := c.Core(at).Connect.Start(ctx, path.Base(link), "", nil)
 	c.Must(err)
 	v := &Visit{c: c, Cookie: started.Browser.Reveal()}
 	v.Redirect(started.URL)
@@ -93,7 +96,9 @@ func (v *Visit) Answer(params ...string) *Visit {
 
 // Return brings the callback to a node. It can be repeated.
 func (v *Visit) Return(at string) connect.Result {
-	return v.c.Core(at).Connect.Finish(Within(v.c.T, time.Minute), "", v.Callback, v.Cookie)
+	ctx, cancel := context.WithTimeout(v.c.T.Context(), time.Minute) // Within would keep its context until the test ends.
+	defer cancel()
+	return v.c.Core(at).Connect.Finish(ctx, "", v.Callback, v.Cookie)
 }
 
 // Want is [Visit.Return], and stops the test if the outcome is another one.

@@ -4,6 +4,7 @@
 package stores
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -43,6 +44,8 @@ type Config struct {
 	Logger  *slog.Logger
 	// Now returns the time by which API keys expire; nil: time.Now.
 	Now func() time.Time
+	// MaxWithdrawn is how many withdrawn secrets are remembered; 0: [withdrawn.MaxRecords].
+	MaxWithdrawn int
 	// Changed and ClientLeft may be nil; see [integrations.Config].
 	Changed    func(id string)
 	ClientLeft func(old *integration.Integration)
@@ -67,8 +70,9 @@ type Set struct {
 	Managed      *managed.Store
 	Outbox       registry.Outbox
 
-	cache *registry.Cache
-	log   *slog.Logger
+	cache        *registry.Cache
+	log          *slog.Logger
+	maxWithdrawn int
 }
 
 // Open reads all entries and begins to follow changes. Close the set before the KV.
@@ -84,6 +88,7 @@ func Open(c Config) (*Set, error) {
 		Outbox:       registry.Outbox{KV: c.KV},
 		cache:        registry.NewCache(c.KV, c.Logger),
 		log:          c.Logger,
+		maxWithdrawn: cmp.Or(c.MaxWithdrawn, withdrawn.MaxRecords),
 	}
 	s.Jobs = jobs.New(s.cache, s.Signing)
 	if c.Now == nil {
@@ -159,7 +164,7 @@ func (s *Set) Sweep(ctx context.Context, leads func() bool) {
 		if err := s.SignOuts.Sweep(ctx, time.Now()); err != nil && ctx.Err() == nil {
 			s.log.Warn("the records of expired dashboard sessions could not be removed; the next try follows", "err", err)
 		}
-		if err := withdrawn.New(s.cache.KV()).Trim(ctx, withdrawn.MaxRecords); err != nil && ctx.Err() == nil {
+		if err := withdrawn.New(s.cache.KV()).Trim(ctx, s.maxWithdrawn); err != nil && ctx.Err() == nil {
 			s.log.Warn("old hashes of withdrawn secrets could not be removed; the next try follows", "err", err)
 		}
 	}

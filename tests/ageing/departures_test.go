@@ -1,0 +1,55 @@
+package ageing
+
+import (
+	"net/http"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/grantd/grantd/internal/node/nodetest"
+)
+
+// boundedOtherwise are the functions whose memory outlasts a deletion, but has a bound.
+var boundedOtherwise = []string{
+	"internal/audit.(*recentReads)", "internal/oauth/scopereview.(*Recorder)", // until the next day
+	"internal/monitoring/apioutage.(*Tracker)", // for 90 minutes
+	"internal/proxy.peers",                     // for a fixed number of integrations
+	"runtime.",                                 // goroutines, which are reused
+	"storage.(*message)",                       // the entries of the log, until it is trimmed
+}
+
+// TestDeletedTenantsLeaveNoMemory counts every allocation, and so finds leaks that are too small for the samples of
+// [TestStoreAndHeapLevelOff], such as one entry in a map for each tenant or its own integration.
+func TestDeletedTenantsLeaveNoMemory(t *testing.T) {
+	nodetest.Long(t)
+	defer func(rate int) { runtime.MemProfileRate = rate }(runtime.MemProfileRate)
+	synctest.Test(t, func(t *testing.T) {
+		const atOnce, rounds = 6, 3
+		in := &installation{Cluster: nodetest.Start(t, nodetest.Options{Alone: true, Shards: 1, Webhooks: nodetest.Serve(http.HandlerFunc(receive))}), hasDays: true}
+		in.putIntegration(nodetest.Integration)
+		runtime.MemProfileRate = 1
+		var heaps []map[string]int
+		for round := range 2 * rounds {
+			for i := range atOnce {
+				in.welcome(visitor(round, i))
+			}
+			for i := range atOnce {
+				in.ok(in.Admin.DeleteTenant(t.Context(), visitor(round, i)))
+			}
+			time.Sleep(30 * time.Second)
+			if (round+1)%rounds == 0 {
+				time.Sleep(2 * time.Minute) // Idle actors stop.
+				heaps = append(heaps, heapOfNode())
+			}
+		}
+		for function, bytes := range heaps[1] {
+			isIn := func(prefix string) bool { return strings.HasPrefix(function, prefix) }
+			if each := (bytes - heaps[0][function]) / (atOnce * rounds); each > 100 && !slices.ContainsFunc(boundedOtherwise, isIn) {
+				t.Errorf("%s keeps %d bytes for each deleted tenant (%d -> %d)", function, each, heaps[0][function], bytes)
+			}
+		}
+	})
+}
