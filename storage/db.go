@@ -35,6 +35,9 @@ type DB struct {
 	reads   atomic.Uint64 // see Metrics.RecordReads
 	purging atomic.Bool   // see Purge
 
+	minBallast uint64      // see space
+	isShort    atomic.Bool // see [space.isShort]
+
 	onRemoval atomic.Pointer[func(model.Ref)]
 
 	mu     sync.Mutex

@@ -35,6 +35,7 @@ func Open(dir string, o Options) (*DB, error) {
 	fsys, watch := o.fileSystem(f)
 	db := &DB{fs: fsys, dir: dir, reserve: NewDiskReserve(fsys, dir), watch: watch, failer: f, budget: o.Budget, groups: map[uint16]*Group{}}
 	db.latency.onSync = o.OnSync
+	db.minBallast = memTables * o.MemTableBytes // Opening may have to flush them all.
 	if err := db.open(o); err != nil {
 		_ = watch.Close()
 		return nil, err
@@ -43,6 +44,9 @@ func Open(dir string, o Options) (*DB, error) {
 }
 
 func (db *DB) open(o Options) error {
+	if err := db.makeRoom(o); err != nil {
+		return notWritable(db.dir, err)
+	}
 	if err := prepareDir(db.fs, db.dir); err != nil {
 		return err
 	}

@@ -24,6 +24,9 @@ const (
 	DefaultStallLimit    = 30 * time.Second
 )
 
+// memTables is the largest number of tables in memory.
+const memTables = 4
+
 // Options of Open. The zero value is meant for production.
 type Options struct {
 	// FS is the file system of the directory; nil: the operating system's.
@@ -48,6 +51,9 @@ type Options struct {
 	// It is noticed up to 2 s later. Time in which the whole process was paused does not
 	// count. 0: DefaultStallLimit if FS is nil, otherwise no limit. Negative: no limit.
 	StallLimit time.Duration
+	// KeepAudit is how long the node keeps its audit log. On a full disk, Open needs it to know whether pruning
+	// will make room. 0: nothing is pruned.
+	KeepAudit time.Duration
 	// OnSync gets the duration of each sync of the write-ahead log. It must not block, and may be nil.
 	OnSync func(time.Duration)
 	// NewCompactionScheduler replaces Pebble's scheduler of compactions, which wakes ten times a second. Tests
@@ -140,7 +146,7 @@ func (o Options) pebble(fs vfs.FS, lock *pebble.Lock, db *DB) *pebble.Options {
 		FormatMajorVersion:          pebbleFormat,
 		CacheSize:                   o.CacheBytes,
 		MemTableSize:                o.MemTableBytes,
-		MemTableStopWritesThreshold: 4,
+		MemTableStopWritesThreshold: memTables,
 		L0CompactionThreshold:       10,
 		L0StopWritesThreshold:       40,
 		LBaseMaxBytes:               cmp.Or(o.baseLevelBytes, 64<<20),
@@ -165,7 +171,7 @@ func (o Options) pebble(fs vfs.FS, lock *pebble.Lock, db *DB) *pebble.Options {
 }
 
 // separateValues keeps log entries and sealed records in files of their own.
-// Compactions then move only keys, until three tenths of a file are garbage.
+// Compactions then move only keys, until three tenths of the values are garbage, or a twentieth if space is short.
 func (db *DB) separateValues() pebble.ValueSeparationPolicy {
 	policy := pebble.ValueSeparationPolicy{
 		Enabled:               true,
@@ -173,6 +179,10 @@ func (db *DB) separateValues() pebble.ValueSeparationPolicy {
 		MaxBlobReferenceDepth: 100, // beyond it, a compaction copies the values, too
 		RewriteMinimumAge:     5 * time.Minute,
 		TargetGarbageRatio:    0.3,
+	}
+	if db.isShort.Load() {
+		policy.TargetGarbageRatio = 0.05
+		policy.RewriteMinimumAge = time.Second // Pebble reads this one only when it opens.
 	}
 	if db.purging.Load() {
 		policy.MaxBlobReferenceDepth = 0

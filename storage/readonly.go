@@ -16,8 +16,7 @@ import (
 // ErrCorrupt, and [Salvage] reads the rest.
 func OpenReadOnly(ctx context.Context, dir string, o Options) (*DB, error) {
 	o = o.withDefaults()
-	f := failer{logger: o.Logger, fatal: o.Fatal, fs: o.FS, dir: dir, readOnly: true}
-	db := &DB{fs: o.FS, dir: dir, watch: nopCloser{}, marks: nopCloser{}, failer: f, budget: o.Budget, groups: map[uint16]*Group{}}
+	db := newReadOnly(dir, o)
 	var err error
 	if db.lock, err = lockToRead(o.FS, dir); err != nil {
 		return nil, err
@@ -36,6 +35,11 @@ func OpenReadOnly(ctx context.Context, dir string, o Options) (*DB, error) {
 		return nil, errors.Join(err, db.Close())
 	}
 	return db, nil
+}
+
+func newReadOnly(dir string, o Options) *DB {
+	f := failer{logger: o.Logger, fatal: o.Fatal, fs: o.FS, dir: dir, readOnly: true}
+	return &DB{fs: o.FS, dir: dir, watch: nopCloser{}, marks: nopCloser{}, failer: f, budget: o.Budget, groups: map[uint16]*Group{}}
 }
 
 func (db *DB) openReadOnly(o Options) error {

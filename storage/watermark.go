@@ -156,6 +156,14 @@ func (f *markedFile) Write(p []byte) (int, error) {
 	return n, err
 }
 
+// Preallocate does nothing while space is short, because a few empty logs would take all of it.
+func (f *markedFile) Preallocate(offset, length int64) error {
+	if f.watermark.db.isShort.Load() {
+		return nil
+	}
+	return f.File.Preallocate(offset, length)
+}
+
 func (f *markedFile) Sync() error { return f.marked(f.File.Sync) }
 
 func (f *markedFile) SyncData() error { return f.marked(f.File.SyncData) }
