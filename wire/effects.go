@@ -58,6 +58,8 @@ type Effect struct {
 	// How many objects there are. Links, installs and deliveries are counted up to 1000. It is absent for
 	// sessions, which grantd does not store.
 	Count int `json:"count,omitempty"`
+	// True if there may be more objects than `count`, because a node did not answer in time.
+	Incomplete bool `json:"incomplete,omitempty"`
 	// The ids of up to 100 of the objects.
 	IDs []string `json:"ids,omitempty"`
 	// A description for people, with what they can do.

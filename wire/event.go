@@ -64,4 +64,7 @@ type EventList struct {
 	Events []Event `json:"events"`
 	// The position after these events. Send it as `after` in your next request.
 	Next string `json:"next"`
+	// True if the list is shorter than `limit` although there may be more events, because some could not be read.
+	// A later request with `next` gets them.
+	Incomplete bool `json:"incomplete,omitempty"`
 }

@@ -41,6 +41,9 @@ type Status struct {
 	Silent []string `json:"silent,omitempty"`
 	// True if the key sees more accounts than were counted.
 	More bool `json:"more,omitempty"`
+	// True if findings or accounts may be missing, because a node did not report or not all accounts were
+	// counted. `healthy` then covers only the rest.
+	Incomplete bool `json:"incomplete,omitempty"`
 }
 
 // Finding is something that needs an operator.

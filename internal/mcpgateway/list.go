@@ -86,6 +86,11 @@ func (x *exchange) takeInventory(ctx context.Context, all []*connection, maxAge 
 				found.unavailable = append(found.unavailable, *p)
 			}
 		}
+		if unnamed := flaws - maxReportedFlaws; unnamed > 0 {
+			p := serverProblem("has further tools that grantd does not offer: %d", unnamed)
+			p.Integration = c.integration.ID
+			found.unavailable = append(found.unavailable, *p)
+		}
 	}
 	return found
 }

@@ -104,6 +104,9 @@ func accountsShow() command.Command {
 			if err != nil {
 				return err
 			}
+			if a.Replica {
+				in.Warn([]string{"this account is from a replica, because its leader could not be reached; it may have changed since"})
+			}
 			return Print(in, asJSON, a)
 		},
 	}
@@ -234,6 +237,9 @@ with --json.`,
 				p, err := c.History(ctx, in.Arg(), cursor, limit)
 				if len(p.History) > 0 {
 					oldest = p.History[len(p.History)-1].Number
+				}
+				if p.Replica {
+					in.Incomplete("the account's leader did not answer, and the replica that did may lack the newest lines")
 				}
 				return p.History, p.NextCursor, err
 			},

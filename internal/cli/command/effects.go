@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/client"
@@ -67,6 +68,9 @@ func (p *Preview) showDryRun(ctx context.Context, in *Input, api *client.Client,
 		fmt.Fprintln(in.Stdout, "Nothing else is known to depend on this change.")
 	default:
 		printEffects(in.Stdout, list.Effects)
+	}
+	if slices.ContainsFunc(list.Effects, func(e wire.Effect) bool { return e.Incomplete }) {
+		in.Incomplete("a node did not answer in time, so not all effects were counted")
 	}
 	in.Say("This was a dry run. Nothing was changed.")
 	return err

@@ -27,6 +27,7 @@ type Input struct {
 	KeyFrom    string
 	keyIsLocal bool
 	given      []string // arguments and flags as they were typed
+	omissions  []string // see [Input.Incomplete]
 	announcer  func()   // see [Input.Announce]; nil for a command without a node
 }
 

@@ -67,6 +67,15 @@ func (l Listing[T]) print(ctx context.Context, in *Input, f listFlags) error {
 	if f.limit < 0 {
 		return Usagef("--limit %d is negative", f.limit)
 	}
+	next, err := l.printPages(ctx, in, f)
+	if err == nil && next != "" && !f.json { // JSON has the cursor.
+		in.Say("The list stops at --limit. To continue it, add --cursor " + output.ShellQuote(next))
+	}
+	return err
+}
+
+// printPages returns the cursor of what --limit has left out.
+func (l Listing[T]) printPages(ctx context.Context, in *Input, f listFlags) (string, error) {
 	bar, w := in.ProgressBelowOutput()
 	defer bar.Stop()
 	var out sink[T] = &tableSink[T]{l, output.NewTable(w, l.Header...)}
@@ -82,22 +91,22 @@ func (l Listing[T]) print(ctx context.Context, in *Input, f listFlags) error {
 		}
 		items, next, err := l.Page(ctx, cursor, size)
 		if err != nil {
-			return err
+			return "", err
 		}
 		for _, item := range items {
 			if err := out.put(item); err != nil {
-				return err
+				return "", err
 			}
 		}
 		if err := out.pageEnd(); err != nil {
-			return err
+			return "", err
 		}
 		cursor, printed = next, printed+len(items)
 		if cursor == "" && !f.json && l.Footer != nil {
-			return l.Footer(ctx, w)
+			return "", l.Footer(ctx, w)
 		}
 		if cursor == "" || f.limit > 0 && printed >= f.limit {
-			return out.end(cursor)
+			return cursor, out.end(cursor)
 		}
 	}
 }

@@ -356,11 +356,10 @@ func webhooksReplay() command.Command {
 		if asJSON {
 			return output.JSON(in.Stdout, got)
 		}
-		more := ""
-		if got.More {
-			more = "; there are more: replay again once these are delivered"
+		if got.More { // With --json, scripts follow the field more as they follow a cursor.
+			in.Incomplete("there are more deliveries; replay again once these are delivered")
 		}
-		_, err = fmt.Fprintf(in.Stdout, "%d %s%s\n", got.Replayed, done, more)
+		_, err = fmt.Fprintf(in.Stdout, "%d %s\n", got.Replayed, done)
 		return err
 	})
 }

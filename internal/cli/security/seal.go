@@ -3,7 +3,6 @@ package security
 import (
 	"context"
 	"flag"
-	"fmt"
 	"strconv"
 	"strings"
 	"time"
@@ -33,7 +32,6 @@ func sealStatus() command.Command {
 		Short: "list the sealing keys, and how many secrets each has encrypted",
 		Flags: func(fs *flag.FlagSet) { registerSealTenant(fs, &tenant) },
 	}, func(c *client.Client, in *command.Input) command.Listing[wire.SealKey] {
-		var away []string // as last reported
 		return command.Listing[wire.SealKey]{
 			Member: "keys",
 			Header: []string{"TENANT", "KEY", "MADE", "VALUES", "STATE"},
@@ -42,9 +40,8 @@ func sealStatus() command.Command {
 			},
 			Page: func(ctx context.Context, cursor string, limit int) ([]wire.SealKey, string, error) {
 				p, err := c.SealKeys(ctx, tenant, cursor, limit)
-				if len(p.Away) > 0 && away == nil {
-					away = p.Away
-					fmt.Fprintf(in.Stderr, "No answer of %s. Old keys are kept until all nodes have said what they hold, or are removed from the cluster.\n", output.Plain(strings.Join(away, ", ")))
+				if len(p.Away) > 0 {
+					in.Incomplete("no answer from " + strings.Join(p.Away, ", ") + "; old keys are kept until all nodes have said what they hold, or are removed from the cluster")
 				}
 				return p.Keys, p.NextCursor, err
 			},

@@ -6,12 +6,16 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"time"
 
+	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/flags"
 	"github.com/grantd/grantd/internal/cli/command/localnode"
 	"github.com/grantd/grantd/internal/cli/command/output"
+	"github.com/grantd/grantd/internal/display/statustext"
 	"github.com/grantd/grantd/internal/monitoring/health"
+	"github.com/grantd/grantd/internal/time/retry"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -23,7 +27,7 @@ func StatusCommand() command.Command {
 	return command.Command{
 		Name:  "status",
 		Short: "report problems that need attention, and count the accounts",
-		Long:  "The exit status is 3 if grantd has found a problem, and 0 if it has found none, so a monitoring script can use the command. With a key that is limited to a tenant or to some accounts, it reports only the problems that concern them.",
+		Long:  "The exit status is 3 if grantd has found a problem, and 0 if it has found none, so a monitoring script can use the command. It is 1 if grantd has found none, but could not check everything. With a key that is limited to a tenant or to some accounts, it reports only the problems that concern them.",
 		Flags: func(fs *flag.FlagSet) {
 			fs.BoolVar(&ready, "ready", false, "only check that the node can serve accounts; this needs no key, and is meant for health checks")
 			flags.JSON(fs, &asJSON)
@@ -37,9 +41,12 @@ func StatusCommand() command.Command {
 			if err != nil {
 				return err
 			}
-			st, err := c.Status(ctx)
+			st, err := askStatus(ctx, c)
 			if err != nil {
 				return err
+			}
+			if unknown := statustext.Unknown(st); unknown != "" {
+				in.Incomplete(unknown)
 			}
 			if asJSON {
 				err = output.JSON(in.Stdout, st)
@@ -52,6 +59,20 @@ func StatusCommand() command.Command {
 			return err
 		},
 	}
+}
+
+// handoverPause is longer than a shard takes to move to another leader.
+const handoverPause = time.Second
+
+// askStatus asks a second time before it accepts an incomplete status without findings. No node reports a shard
+// while it moves, and that must not alarm a monitoring script.
+func askStatus(ctx context.Context, c *client.Client) (wire.Status, error) {
+	st, err := c.Status(ctx)
+	mayPass := err == nil && st.Healthy && !st.More && statustext.Unknown(st) != ""
+	if mayPass && retry.Sleep(ctx, handoverPause) {
+		return c.Status(ctx)
+	}
+	return st, err
 }
 
 // askReady returns an error unless the node is ready.
@@ -71,15 +92,6 @@ func showStatus(in *command.Input, st wire.Status) error {
 	}
 	for _, f := range st.Findings {
 		lines = append(lines, f.Text, "  "+f.Do)
-	}
-	if away := st.Shards - st.ShardsCounted; away > 0 {
-		lines = append(lines, fmt.Sprintf("accounts of %d of %d shards are not counted here", away, st.Shards))
-	}
-	if len(st.Silent) > 0 {
-		lines = append(lines, "not known: what these nodes could report: "+output.Join(st.Silent))
-	}
-	if st.More {
-		lines = append(lines, "there are more accounts than were counted")
 	}
 	for _, i := range st.Integrations {
 		if i.Resting > 0 {

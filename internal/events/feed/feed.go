@@ -155,7 +155,7 @@ func (f *Feed) Open(ctx context.Context, o Options) (*Stream, error) {
 	if err := f.admit(s); err != nil {
 		return nil, err
 	}
-	if s.pos, err = f.begin(ctx, o.After); err != nil {
+	if s.pos, s.isBlind, err = f.begin(ctx, o.After); err != nil {
 		s.Close()
 		return nil, f.why(err)
 	}
@@ -245,13 +245,11 @@ const (
 )
 
 // begin returns the position at which a stream begins. It also notes what it sees of the
-// outboxes, so that the stream returns existing events at once.
-func (f *Feed) begin(ctx context.Context, after string) (position, error) {
-	var from position
+// outboxes, so that the stream returns existing events at once. isBlind is true if it could not see all of them.
+func (f *Feed) begin(ctx context.Context, after string) (from position, isBlind bool, err error) {
 	if after != "" && after != Start {
-		var err error
 		if from, err = f.open(ctx, after); err != nil {
-			return nil, err
+			return nil, false, err
 		}
 	}
 	ctx, cancel := context.WithTimeout(ctx, beginTime)
@@ -267,12 +265,12 @@ func (f *Feed) begin(ctx context.Context, after string) (position, error) {
 			return err
 		})
 	}
-	err := all.Wait()
+	err = all.Wait()
 	switch {
 	case from != nil:
-		return from, nil // a group that cannot be read now is read later
+		return from, err != nil, nil // a group that cannot be read now is read later
 	case err != nil:
-		return nil, fmt.Errorf("%w: where the event stream begins cannot be told: %w", model.ErrNoQuorum, err)
+		return nil, false, fmt.Errorf("%w: where the event stream begins cannot be told: %w", model.ErrNoQuorum, err)
 	}
 	from = make(position, f.cfg.Groups)
 	for group, p := range pages {
@@ -281,7 +279,7 @@ func (f *Feed) begin(ctx context.Context, after string) (position, error) {
 			from[group] = p.First - 1
 		}
 	}
-	return from, nil
+	return from, false, nil
 }
 
 func (f *Feed) read(ctx context.Context, group int, after model.EventPos, limit int, wait time.Duration) (Page, error) {

@@ -32,6 +32,10 @@ type Stream struct {
 	dropped model.EventPos // 0, or up to where all events of that group are gone
 	turn    int            // the group that is checked first
 	unread  []unread
+	// isBlind is set if a group's newest position could not be read when the stream began.
+	isBlind bool
+	// isDrained is set if the last TryNext has found nothing more that it could read.
+	isDrained bool
 }
 
 // unread is a group from which nothing could be read, and the time of the next attempt.
@@ -50,6 +54,17 @@ func (s *Stream) Position(ctx context.Context) (string, error) { return s.feed.s
 // Buffered reports whether the next item may be available without a read.
 func (s *Stream) Buffered() bool { return len(s.pending) > 0 }
 
+// IsCurrent reports whether the stream has read all groups to their ends. Otherwise "no item now" does not mean
+// that there is none.
+func (s *Stream) IsCurrent() bool {
+	for group := range s.unread {
+		if s.unread[group].failures > 0 && s.lags(group) {
+			return false
+		}
+	}
+	return s.isDrained && !s.isBlind
+}
+
 // Next returns the next item, and waits for it. Errors are ErrClosed and those of the context.
 // If an outbox cannot be read, its events come when it can be read again.
 func (s *Stream) Next(ctx context.Context) (Item, error) {
@@ -66,6 +81,7 @@ func (s *Stream) Next(ctx context.Context) (Item, error) {
 
 // TryNext returns the next item if there is one now.
 func (s *Stream) TryNext(ctx context.Context) (item Item, ok bool, err error) {
+	s.isDrained = false
 	ctx, leave, err := s.feed.enter(ctx)
 	if err != nil {
 		return Item{}, false, err
@@ -78,10 +94,11 @@ func (s *Stream) TryNext(ctx context.Context) (item Item, ok bool, err error) {
 		if item, ok = s.take(); ok {
 			return item, true, nil
 		}
+		group, behind := s.behind()
+		s.isDrained = !behind
 		if ctx.Err() != nil {
 			return Item{}, false, s.feed.why(ctx.Err())
 		}
-		group, behind := s.behind()
 		if !behind {
 			return Item{}, false, nil
 		}

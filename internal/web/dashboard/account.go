@@ -143,6 +143,9 @@ func scopesOf(a wire.Account) []scope {
 // that.
 func (v *visit) reviewed(integration string) []wire.ReviewedScope {
 	page, err := v.api().ScopeReview(v.r.Context(), integration, "", 1) // the use is on each page
+	if code, _ := explain(err); err != nil && code >= http.StatusInternalServerError {
+		v.incomplete(omission{Text: "Unused scopes are not marked, because the review of scopes has failed."})
+	}
 	if err != nil || len(page.Integrations) != 1 {
 		return nil
 	}

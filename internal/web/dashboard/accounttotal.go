@@ -28,7 +28,7 @@ func (v *visit) countAccounts(f client.AccountFilter, shown int, next string) (a
 	}
 	onlyCounted := client.AccountFilter{State: f.State, Integration: f.Integration, Cursor: f.Cursor, Limit: f.Limit}
 	if f == onlyCounted && v.key.EveryTenant() {
-		st, err := v.health()
+		st, err := v.readStatus()
 		if err != nil {
 			return accountTotal{}, err
 		}
@@ -63,10 +63,17 @@ func (v *visit) countByReading(f client.AccountFilter) (total accountTotal, _ er
 	}
 }
 
+// hasAllAccounts reports whether a status has counted all accounts. Keys with a limited scope do not learn why
+// a status is incomplete.
+func hasAllAccounts(st wire.Status) bool {
+	isUnexplained := st.Incomplete && st.Shards == 0
+	return !st.More && st.ShardsCounted >= st.Shards && !isUnexplained
+}
+
 // totalFromStatus returns how many accounts have the state and the integration of a filter, without
 // those that are disconnected. ok is false if the status does not tell.
 func totalFromStatus(st wire.Status, f client.AccountFilter) (n int, ok bool) {
-	if st.More || st.ShardsCounted < st.Shards || f.State != "" && f.State != wire.StateActive && f.State != wire.StateNeedsReauth {
+	if !hasAllAccounts(st) || f.State != "" && f.State != wire.StateActive && f.State != wire.StateNeedsReauth {
 		return 0, false
 	}
 	for _, in := range st.Integrations {

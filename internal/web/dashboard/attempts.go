@@ -2,6 +2,7 @@ package dashboard
 
 import (
 	"context"
+	"net/http"
 	"net/url"
 	"slices"
 	"strings"
@@ -63,20 +64,31 @@ func diagnose(reason string) diagnosis {
 	return diagnosis{button: "Check the integration", text: "grantd got no token. Compare the integration's client, scopes and addresses with those at the provider."}
 }
 
-// attemptsTimeout is how long a page searches the events for failed attempts.
+// attemptsTimeout is how long a page searches the events for failed attempts, unless its address has events=all.
 const attemptsTimeout = time.Second
 
-// lastFailures returns the newest failed attempt to connect by integration, of one account or of all. Only the events
-// know of these attempts, because they leave no account. If the events cannot be read in time, it returns none.
-func (v *visit) lastFailures(account string) map[string]wire.Event {
-	ctx, cancel := context.WithTimeout(v.r.Context(), attemptsTimeout)
-	defer cancel()
+// failedAttempts are the newest failed attempts to connect.
+type failedAttempts struct {
+	byIntegration map[string]wire.Event
+	isKnown       bool // all events were read; otherwise byIntegration is empty
+}
+
+// lastFailures returns the failed attempts of one account or of all. Only the events know of these attempts, because
+// they leave no account. If it cannot read all events, the page says so.
+func (v *visit) lastFailures(account string) failedAttempts {
+	ctx := v.r.Context()
+	if v.value("events") != "all" {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, attemptsTimeout)
+		defer cancel()
+	}
 	last := map[string]wire.Event{}
 	filter := client.EventFilter{After: "start", Account: account, Types: []string{string(model.EventLinkFailed), string(model.EventLinkDenied)}}
 	for {
 		list, err := v.api().Events(ctx, filter, 0, longList)
-		if err != nil || ctx.Err() != nil {
-			return map[string]wire.Event{}
+		if err != nil || list.Incomplete {
+			v.incomplete(v.unreadAttempts(ctx.Err() != nil))
+			return failedAttempts{}
 		}
 		for _, e := range list.Events {
 			if e.Type != wire.EventGap && !e.Timestamp.Before(last[e.Data.Integration].Timestamp.Time) {
@@ -85,9 +97,23 @@ func (v *visit) lastFailures(account string) map[string]wire.Event {
 		}
 		filter.After = list.Next
 		if len(list.Events) < longList {
-			return last
+			return failedAttempts{byIntegration: last, isKnown: true}
 		}
 	}
+}
+
+func (v *visit) unreadAttempts(timedOut bool) omission {
+	const text = "Failed attempts to connect may be missing, because "
+	if !timedOut {
+		return omission{Text: text + "some events cannot be read at the moment."}
+	}
+	o := omission{Text: text + "there was no time to read all events."}
+	if v.r.Method == http.MethodGet {
+		query := v.r.URL.Query()
+		query.Set("events", "all")
+		o.Path, o.Link = v.r.URL.EscapedPath()+"?"+query.Encode(), "Read all events"
+	}
+	return o
 }
 
 // firstFailure returns the last failed attempt with the present settings of an integration that has never worked.
@@ -96,9 +122,9 @@ func (v *visit) firstFailure(in wire.Integration, st wire.Status) (_ wire.EventD
 		return wire.EventData{}, false
 	}
 	if v.failures == nil {
-		v.failures = v.lastFailures("")
+		v.failures = new(v.lastFailures(""))
 	}
-	e, ok := v.failures[in.ID]
+	e, ok := v.failures.byIntegration[in.ID]
 	return e.Data, ok && !e.Timestamp.Before(in.UpdatedAt.Time)
 }
 
@@ -108,6 +134,9 @@ func (v *visit) integrationStatus(w way, in wire.Integration, st wire.Status) st
 		return v.failureStatus("The last attempt to connect failed", attempt)
 	}
 	s := w.status(in, st)
+	if s.Untried && !v.failures.isKnown {
+		s.Mark, s.Title = "not confirmed yet", "Not confirmed yet"
+	}
 	if in.State == wire.IntegrationMisconfigured && v.operates() {
 		s.Fix, s.FixName = integrationPath(in.ID)+"/edit", "Correct the integration"
 	}

@@ -90,7 +90,7 @@ func (v *visit) showConnected(b connectedBody) error {
 // is known, only an event with the same reason counts. Otherwise only one with the integration's present settings does.
 func (v *visit) recorded(attempt wire.EventData, outcomeKnown bool) wire.EventData {
 	var last wire.Event
-	for _, e := range v.lastFailures(attempt.Account) {
+	for _, e := range v.lastFailures(attempt.Account).byIntegration {
 		if e.Timestamp.After(last.Timestamp.Time) {
 			last = e
 		}

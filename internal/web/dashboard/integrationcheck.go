@@ -14,6 +14,7 @@ import (
 type checkBody struct {
 	ID, Path         string
 	Account, APIPath string
+	HasMore          bool // there may be other accounts than those in Suggested
 	Suggested        []wire.Account
 	// Check has the announced steps after a dry run, and also the findings after the check itself.
 	Check       *wire.IntegrationCheck
@@ -64,10 +65,12 @@ func (v *visit) showCheck(b checkBody) error {
 		return err
 	}
 	b.ID, b.Path = in.ID, integrationPath(in.ID)
-	if b.Suggested, _, err = v.collect(client.AccountFilter{Integration: in.ID, State: wire.StateActive, Limit: 20}); err != nil {
+	var next string
+	if b.Suggested, next, err = v.collect(client.AccountFilter{Integration: in.ID, State: wire.StateActive, Limit: 20}); err != nil {
 		return err
 	}
-	if b.Account == "" && len(b.Suggested) == 1 {
+	b.HasMore = next != ""
+	if b.Account == "" && len(b.Suggested) == 1 && !b.HasMore {
 		b.Account = b.Suggested[0].Name()
 	}
 	return v.show("check", "Check "+in.ID, b)

@@ -13,16 +13,17 @@ type menuItem struct {
 	Path, Name string
 	Here       bool // the page is this entry's, or one below it
 	Findings   int  // how many findings concern the entry's pages
+	Uncounted  bool // there may be findings that the menu does not show
 }
 
 // menu lists the pages that the key may see.
 func (v *visit) menu() []menuItem {
 	var items []menuItem
-	findings := v.findingsByPage()
+	findings, isCounted := v.findingsByPage()
 	add := func(allowed bool, path, name string) {
 		if allowed {
 			here := v.r.URL.Path == path || path != "/ui/" && strings.HasPrefix(v.r.URL.Path, path+"/")
-			items = append(items, menuItem{Path: path, Name: name, Here: here, Findings: findings[path]})
+			items = append(items, menuItem{Path: path, Name: name, Here: here, Findings: findings[path], Uncounted: !isCounted && path == "/ui/cluster"})
 		}
 	}
 	reads, admin := v.can(wire.PermAccountsRead), v.can(wire.PermAdmin)
@@ -56,9 +57,9 @@ const badgeTimeout = 250 * time.Millisecond
 
 // findingsByPage counts the findings about integrations, webhooks and the cluster, by the path of their entry
 // in the menu. Only operators get the numbers, because the status of other keys is counted from their accounts.
-func (v *visit) findingsByPage() map[string]int {
+func (v *visit) findingsByPage() (counts map[string]int, isCounted bool) {
 	if !v.operates() {
-		return nil
+		return nil, false
 	}
 	st := v.knownStatus
 	if st == nil {
@@ -66,11 +67,11 @@ func (v *visit) findingsByPage() map[string]int {
 		defer cancel()
 		read, err := v.api().Status(ctx)
 		if err != nil || ctx.Err() != nil { // nodes that had no time to answer would count as findings
-			return nil
+			return nil, false
 		}
 		st = &read
 	}
-	counts := map[string]int{}
+	counts = map[string]int{}
 	found := withExpiring(*st) // as on the overview
 	for i, f := range v.findings(*st, found) {
 		switch {
@@ -82,5 +83,5 @@ func (v *visit) findingsByPage() map[string]int {
 			counts["/ui/cluster"]++
 		}
 	}
-	return counts
+	return counts, true
 }

@@ -85,17 +85,17 @@ func (v *visit) overview() error {
 	if err != nil {
 		return err
 	}
-	b := overviewBody{All: ofAll(st), Partial: st.ShardsCounted < st.Shards || st.More, MayStart: v.operates(), MayConnect: v.can(wire.PermLinksCreate)}
+	b := overviewBody{All: ofAll(st), Partial: !hasAllAccounts(st), MayStart: v.operates(), MayConnect: v.can(wire.PermLinksCreate)}
 	b.First = len(st.Integrations) == 0 && !b.Partial
 	var dead, active []wire.Account
-	var more string
+	var more, moreActive string
 	if sumOf(st).NeedsReauth > 0 || b.Partial {
 		if dead, more, err = v.collect(client.AccountFilter{State: wire.StateNeedsReauth, Limit: longList}); err != nil {
 			return err
 		}
 	}
 	if len(st.RefreshesByMinute) == 0 {
-		if active, _, err = v.collect(client.AccountFilter{State: wire.StateActive, Limit: sampled}); err != nil {
+		if active, moreActive, err = v.collect(client.AccountFilter{State: wire.StateActive, Limit: sampled}); err != nil {
 			return err
 		}
 	}
@@ -105,6 +105,7 @@ func (v *visit) overview() error {
 	v.loadTenantsOf(b.Dead)
 	recent := recentByIntegration(dead, now)
 	b.Totals, b.Refreshes = totalsOf(st, recent), refreshesOf(st.RefreshesByMinute, active, now)
+	b.Refreshes.Sample, b.Refreshes.IsSample = len(active), moreActive != ""
 	b.Integrations, b.Scale = integrationRows(st, known, recent)
 	b.AllIntegrations = max(len(known), len(st.Integrations))
 
@@ -247,8 +248,9 @@ const sampled = 2000
 type histogram struct {
 	Bars          []histogramBar
 	Refreshes     int
-	Most          int // in a minute
-	Sample        int // accounts that were looked at; 0: all
+	Most          int  // in a minute
+	IsSample      bool // not all accounts were looked at
+	Sample        int  // how many were
 	Width, Height int
 }
 
@@ -263,9 +265,6 @@ func refreshesOf(counts []int, active []wire.Account, now time.Time) histogram {
 	h := histogram{Width: refreshMinutes * barWidth, Height: height}
 	if len(counts) == 0 {
 		counts = refreshesByMinute(active, now)
-		if len(active) >= sampled {
-			h.Sample = len(active)
-		}
 	}
 	h.Most = slices.Max(counts)
 	for i, n := range counts {

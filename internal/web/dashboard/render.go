@@ -38,23 +38,24 @@ func pageHeaders(h http.Header) {
 type frame struct {
 	visit *visit // nil: nobody is signed in
 
-	Title    string
-	Subtitle string
-	Above    *menuItem // the way back; nil: there is none
-	Search   string    // the text in the search field
-	Page     string    // the name of the page's file
-	Menu     []menuItem
-	Key      string // the name of the person's key; empty: not signed in
-	Scope    string
-	Token    string
-	Notice   string
-	Warnings []string
-	Repeated string // says that a form was sent before
-	Wrong    string
-	Faults   map[string]string // see [visit]
-	AsOf     wire.Time         // when the data of the page was read
-	Begun    bool              // the top of the page has been sent; see [visit.report]
-	Body     any
+	Title     string
+	Subtitle  string
+	Above     *menuItem // the way back; nil: there is none
+	Search    string    // the text in the search field
+	Page      string    // the name of the page's file
+	Menu      []menuItem
+	Key       string // the name of the person's key; empty: not signed in
+	Scope     string
+	Token     string
+	Notice    string
+	Warnings  []string
+	Omissions []omission
+	Repeated  string // says that a form was sent before
+	Wrong     string
+	Faults    map[string]string // see [visit]
+	AsOf      wire.Time         // when the data of the page was read
+	Begun     bool              // the top of the page has been sent; see [visit.report]
+	Body      any
 }
 
 // Installation returns the name of the installation, for people who have signed in.
@@ -80,7 +81,7 @@ func (v *visit) frame(page, title string, body any) frame {
 	f := frame{Title: title, Page: page, Menu: v.menu(), Key: v.key.Name, Scope: scopeOf(v.key), Token: v.session.Token, Notice: v.notice, Wrong: v.wrong, Faults: v.faults, AsOf: wire.At(time.Now()), Body: body}
 	f.visit, f.Subtitle, f.Above = v, v.subtitle, v.above(f.Menu)
 	f.Repeated, f.Begun = repeatNotices[v.value("again")], v.slow.begun
-	f.Warnings = v.warnings
+	f.Warnings, f.Omissions = v.warnings, v.omissions
 	if v.r.URL.Path == "/ui/search" {
 		f.Search = v.value("q")
 	}

@@ -49,7 +49,7 @@ func (v *visit) reviewsScopes() bool { return v.can(wire.PermAdmin) && v.key.Eve
 func (v *visit) scopes() error {
 	v.mayTakeLong("Scopes")
 	b := scopesBody{Integration: v.value("integration")}
-	st, _ := v.health() // without it, the progress has no total
+	st, _ := v.readStatus() // without it, the progress has no total
 	total, _ := totalFromStatus(st, client.AccountFilter{Integration: b.Integration})
 	review, err := v.api().ReviewScopes(v.r.Context(), b.Integration, func(accounts int) {
 		v.report(progress{"Reviewing scopes: " + plural(accounts, "account") + " so far", accounts, total})

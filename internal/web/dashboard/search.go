@@ -30,7 +30,7 @@ type searchBody struct {
 	Keys         []wire.Key
 	// MoreAccounts is the address of the list with all matching accounts; empty: Accounts has all.
 	MoreAccounts string
-	// Cut is set if there are more users, integrations or keys than the page shows.
+	// Cut is set if more may match than the page shows, besides what MoreAccounts and the tenants' cursor lead to.
 	Cut bool
 }
 
@@ -65,7 +65,7 @@ func (v *visit) search() error {
 	if err := v.searchAccounts(&b); err != nil {
 		return err
 	}
-	b.Cut = max(len(b.Users), len(b.Integrations), len(b.Keys)) > resultsOfAKind
+	b.Cut = b.Cut || max(len(b.Users), len(b.Integrations), len(b.Keys)) > resultsOfAKind
 	b.Users, b.Integrations, b.Keys = first(b.Users, resultsOfAKind), first(b.Integrations, resultsOfAKind), first(b.Keys, resultsOfAKind)
 	return v.show("search", "Search", b)
 }
@@ -87,16 +87,18 @@ func (v *visit) searchAccounts(b *searchBody) error {
 		return err
 	}
 	b.Users = slices.DeleteFunc(usersOf(found), func(u user) bool { return !b.matches(u.ID) })
+	b.Cut = next != "" // Users are known only through their accounts.
 	if next != "" || len(found) > resultsOfAKind {
 		b.MoreAccounts = "/ui/accounts?" + url.Values{"search": {b.Text}}.Encode()
 	}
 	if b.Tenants.Total <= fewTenants {
 		for _, t := range b.Tenants.Tenants {
-			own, _, err := v.collect(client.AccountFilter{Tenant: t.ID, Limit: resultsOfAKind})
+			own, more, err := v.collect(client.AccountFilter{Tenant: t.ID, Limit: resultsOfAKind})
 			if err != nil {
 				return err
 			}
 			found = append(found, without(own, found)...)
+			b.Cut = b.Cut || more != "" || len(found) > resultsOfAKind
 		}
 	}
 	if i := slices.IndexFunc(found, func(a wire.Account) bool { return strings.EqualFold(a.Name(), b.Text) }); i > 0 {

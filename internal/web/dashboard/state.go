@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
-	"strings"
 	"time"
 
+	"github.com/grantd/grantd/internal/display/statustext"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -159,15 +159,11 @@ func joined(a, b string) string {
 
 // ofAll says whether all is well, for the first page; an empty Title: something is found.
 func ofAll(st wire.Status) status {
-	switch unknown := len(st.Silent) > 0 || st.ShardsCounted < st.Shards || st.More; {
+	switch unknown := statustext.Unknown(st); {
 	case !st.Healthy:
 		return status{}
-	case unknown:
-		text := "Some nodes did not report, or not all accounts were counted."
-		if len(st.Silent) > 0 {
-			text = "These nodes did not report: " + strings.Join(st.Silent, ", ") + "."
-		}
-		return status{Look: "warn", Title: "Nothing is found, but not all is known", Text: text}
+	case unknown != "":
+		return status{Look: "warn", Title: "Nothing is found, but not all is known", Text: sentence(unknown)}
 	}
 	return status{Look: "good", Title: "All is well", Text: st.Verdict}
 }

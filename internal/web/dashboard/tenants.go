@@ -69,15 +69,16 @@ func (v *visit) findTenants(f client.TenantFilter) (wire.TenantList, error) {
 // tenantBody is the content of a tenant's page.
 type tenantBody struct {
 	wire.Tenant
-	Path     string
-	Count    wire.TenantAccounts
-	Total    int            // accounts in any state
-	Accounts []wire.Account // some of them, those that need reauth first
-	Users    []user         // some of them
-	AllUsers int
-	Keys     []wire.Key
-	Events   []tenantEvent
-	Caveats  []string // about the accounts in an incident
+	Path       string
+	Count      wire.TenantAccounts
+	Total      int            // accounts in any state
+	Accounts   []wire.Account // some of them, those that need reauth first
+	Users      []user         // some of them
+	AllUsers   int
+	Keys       []wire.Key
+	Events     []tenantEvent
+	SomeEvents bool     // Events are from only a part of the histories
+	Caveats    []string // about the accounts in an incident
 
 	MayConnect, MayLink, MayRename, MayAdminister, MayAudit, MayOffboard, MayOffboardUsers bool
 }
@@ -137,7 +138,7 @@ func (v *visit) tenant() error {
 	if unknown && len(accounts)+len(b.Keys) == 0 {
 		return v.missingTenant(id)
 	}
-	if b.Events, err = v.eventsOf(accounts); err != nil {
+	if b.Events, b.SomeEvents, err = v.eventsOf(accounts); err != nil {
 		return err
 	}
 	b.summarise(accounts)
@@ -198,18 +199,24 @@ func (e tenantEvent) Look() string { return lineLook(e.What) }
 
 // eventsOf returns what happened lately, other than refreshes, to those of some accounts that changed last. It reads
 // their histories, because the event stream can only be read from its oldest event on, and for all tenants at once.
-func (v *visit) eventsOf(accounts []wire.Account) (events []tenantEvent, err error) {
-	const linesOfEach = 30
+// isPart is true if it has left out accounts or older lines.
+func (v *visit) eventsOf(accounts []wire.Account) (events []tenantEvent, isPart bool, err error) {
+	const accountsRead, linesOfEach = 2 * excerpt, 30
+	isPart = len(accounts) > accountsRead
 	accounts = slices.Clone(accounts)
 	latestFirst(accounts)
 	slices.SortStableFunc(accounts, func(a, b wire.Account) int { // refreshes keep changing the active ones
 		return cmp.Compare(rankOf(a.State == wire.StateActive), rankOf(b.State == wire.StateActive))
 	})
-	for _, a := range first(accounts, 2*excerpt) {
+	for _, a := range first(accounts, accountsRead) {
 		h, err := v.api().History(v.r.Context(), a.Name(), "", linesOfEach)
 		if err != nil && client.CodeOf(err) != wire.CodeNotFound {
-			return nil, err
+			return nil, false, err
 		}
+		if h.Replica {
+			v.incomplete(omission{Text: "The newest events may be missing, because the leader of a shard did not answer."})
+		}
+		isPart = isPart || h.NextCursor != ""
 		for _, line := range h.History {
 			if line.What != "refreshed" {
 				events = append(events, tenantEvent{line, a})
@@ -217,7 +224,7 @@ func (v *visit) eventsOf(accounts []wire.Account) (events []tenantEvent, err err
 		}
 	}
 	slices.SortStableFunc(events, func(a, b tenantEvent) int { return b.At.Compare(a.At.Time) })
-	return first(events, excerpt), nil
+	return first(events, excerpt), isPart, nil
 }
 
 // rankOf sorts false before true.

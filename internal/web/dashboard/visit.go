@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 
 	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/display/statustext"
 	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/panics"
 	"github.com/grantd/grantd/internal/registry/access"
@@ -25,9 +26,10 @@ type visit struct {
 	session session
 	slow    slowPage
 
-	knownStatus *wire.Status          // see [visit.health]
-	tenantNames map[string]string     // by id, see [visit.loadTenants]
-	failures    map[string]wire.Event // see [visit.firstFailure]
+	knownStatus *wire.Status      // see [visit.health]
+	tenantNames map[string]string // by id, see [visit.loadTenants]
+	failures    *failedAttempts   // see [visit.firstFailure]
+	omissions   []omission        // see [visit.incomplete]
 
 	subtitle string // stands below the heading, such as the id of what the heading names
 	notice   string // says what was done, above the page
@@ -91,8 +93,17 @@ func (v *visit) api() *client.Client {
 	return c
 }
 
-// health returns the findings and the numbers of accounts. It reads them once for each page.
+// health returns the findings and the numbers of accounts, for a page that shows them.
 func (v *visit) health() (wire.Status, error) {
+	st, err := v.readStatus()
+	if unknown := statustext.Unknown(st); unknown != "" {
+		v.incomplete(omission{Text: "Findings and accounts may be missing, because " + unknown + "."})
+	}
+	return st, err
+}
+
+// readStatus reads the status once for each page.
+func (v *visit) readStatus() (wire.Status, error) {
 	if v.knownStatus == nil {
 		st, err := v.api().Status(v.r.Context())
 		if err != nil {

@@ -192,6 +192,7 @@ func (req *request) eventList(s *feed.Stream, limit int, wait time.Duration, has
 			ok = err == nil
 		}
 		if endsWait(err) || err == nil && !ok {
+			list.Incomplete = !s.IsCurrent()
 			break
 		}
 		if err != nil {
@@ -202,6 +203,7 @@ func (req *request) eventList(s *feed.Stream, limit int, wait time.Duration, has
 			return err
 		}
 		if err != nil {
+			list.Incomplete = true
 			break
 		}
 		list.Events = append(list.Events, e)

@@ -227,6 +227,7 @@ func (f *forecast) endsDeliveries(w *webhooks.Webhook) {
 	}
 	switch {
 	case !isComplete && e.Count < maxCounted:
+		e.Incomplete = true
 		e.Text = "Ends any pending or parked deliveries. They could not all be counted."
 	case e.Count == 0:
 		return

@@ -38,12 +38,19 @@ func (a *api) status(req *request) error {
 			return ok && in.CouldGainFromRest(), ok && in.KnowsIdleLimit()
 		})
 	}
+	st.Incomplete = lacksReports(&facts, silent)
 	if !req.key.EveryIntegration() {
-		facts, st = facts.Scoped(req.key.SeesIntegration, req.manages), wire.Status{}
+		facts, st = facts.Scoped(req.key.SeesIntegration, req.manages), wire.Status{Incomplete: st.Incomplete}
 	}
 	st.NeedsReauthByHour, st.Webhooks = facts.NeedsReauthByHour(), req.webhookStatus(&facts)
 	st.AcceptedAt = req.acceptedAt(req.key.SeesIntegration)
 	return req.json(http.StatusOK, statusOf(st, health.Tallies(facts.Reports), health.Check(facts)))
+}
+
+// lacksReports reports whether a running node or a shard is missing from the facts.
+func lacksReports(facts *health.Facts, silent []string) bool {
+	counted, _ := health.Counted(facts.Reports)
+	return len(silent) > 0 || counted < facts.Shards
 }
 
 // manages reports whether the key may see a webhook.
@@ -81,12 +88,13 @@ func (a *api) ownStatus(req *request) error {
 	if err != nil {
 		return err
 	}
-	facts, _, err := a.Health(&req.ctx)
+	facts, silent, err := a.Health(&req.ctx)
 	if err != nil {
 		return err
 	}
+	isIncomplete := more || lacksReports(&facts, silent)
 	facts = facts.Scoped(own.Uses, req.manages)
-	st := wire.Status{More: more, Webhooks: req.webhookStatus(&facts), AcceptedAt: req.acceptedAt(own.Uses)}
+	st := wire.Status{More: more, Incomplete: isIncomplete, Webhooks: req.webhookStatus(&facts), AcceptedAt: req.acceptedAt(own.Uses)}
 	return req.json(http.StatusOK, statusOf(st, own.Tallies, own.Check(facts)))
 }
 
@@ -156,6 +164,8 @@ func statusOf(st wire.Status, tallies map[string]health.Tally, found []health.Fi
 		st.Verdict = found[0].Text
 	case all.ManyNeedReauth(): // the finding comes only once a rise has been noticed
 		st.Verdict += "; see grantd accounts list --state needs_reauth"
+	case st.Incomplete:
+		st.Verdict = "nothing was found, but not all is known; " + st.Verdict
 	default:
 		st.Verdict = "healthy; " + st.Verdict
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/grantd/grantd/internal/events/feed"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/time/retry"
 )
 
 // World holds the outboxes of some groups, in memory.
@@ -22,6 +23,7 @@ type World struct {
 	mu     sync.Mutex
 	groups []*Outbox
 	Reads  atomic.Int64 // reads of events, not of bounds
+	Takes  atomic.Int64 // nanoseconds that each read of events takes
 	Widest atomic.Int64 // the most events that one read returned
 }
 
@@ -63,6 +65,9 @@ func (w *World) Change(group int, fn func(o *Outbox)) {
 
 // Read implements feed.Source.
 func (w *World) Read(ctx context.Context, group int, after model.EventPos, limit int, wait time.Duration) (feed.Page, error) {
+	if takes := time.Duration(w.Takes.Load()); takes > 0 && limit > 0 && !retry.Sleep(ctx, takes) {
+		return feed.Page{}, ctx.Err()
+	}
 	over := time.NewTimer(wait)
 	defer over.Stop()
 	for {

@@ -190,6 +190,8 @@ if (changing) {
     const fresh = page?.querySelector('[data-live]')
     if (fresh && !busy) {
       old.replaceWith(fresh)
+      const [omissions, freshOmissions] = [document, page].map(root => root.querySelector('#incomplete'))
+      if (omissions.textContent !== freshOmissions.textContent) omissions.replaceWith(freshOmissions)
       asOf.querySelector('time').replaceWith(page.querySelector('#asof time'))
       const menu = document.querySelector('nav')
       if (!menu.contains(document.activeElement)) menu.replaceChildren(...page.querySelector('nav').childNodes)

@@ -13,6 +13,8 @@ import (
 
 // fakeDeliveries has prepared deliveries, and remembers its last calls.
 type fakeDeliveries struct {
+	ListError error // is the answer of Deliveries
+
 	mu       sync.Mutex
 	Listed   []delivery.Listed
 	Query    delivery.Query
@@ -36,6 +38,9 @@ func (f *fakeDeliveries) Deliveries(_ context.Context, q delivery.Query, c deliv
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.Query, f.Cursor = q, c
+	if f.ListError != nil {
+		return nil, delivery.Cursor{}, f.ListError
+	}
 	if len(f.Listed) > q.Limit {
 		last := f.Listed[q.Limit-1]
 		return f.Listed[:q.Limit], delivery.Cursor{Group: last.Group, Place: last.Place}, nil

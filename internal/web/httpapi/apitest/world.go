@@ -89,6 +89,8 @@ type World struct {
 	Tracer trace.Tracer
 	// Facts, if set, changes what the nodes say about their health.
 	Facts func(*health.Facts)
+	// Silent are the nodes that run and do not report.
+	Silent []string
 
 	// FeatureError is set to play a cluster with an older node.
 	FeatureError error
@@ -104,6 +106,7 @@ func NewWorld(t testing.TB) *World {
 		Deliveries:   &fakeDeliveries{},
 		Log:          &logBuffer{},
 		shardsLeft:   2,
+		Silent:       []string{"n3"},
 		Audit:        &fakeAudit{},
 	}
 	var err error
@@ -227,7 +230,7 @@ func (w *World) New(reg prometheus.Registerer) http.Handler {
 			if w.Facts != nil {
 				w.Facts(&f)
 			}
-			return f, []string{"n3"}, w.Fail
+			return f, w.Silent, w.Fail
 		},
 		Cluster: func(context.Context) (wire.Cluster, error) {
 			if w.Panics != nil {
