@@ -48,7 +48,7 @@ func (l auditLog) bytesBetween(from, to uint64) (uint64, error) {
 	return l.group.db.pdb.EstimateDiskUsage(l.key(from), l.key(to-1))
 }
 
-// bytesBefore returns about how much of the files the records before a time take, including pruned ones.
+// bytesBefore returns about how much of the files the records before a time take.
 func (l auditLog) bytesBefore(limit time.Time) (uint64, error) {
 	lo, hi := l.head.First, l.head.Next
 	for lo < hi {
@@ -63,7 +63,15 @@ func (l auditLog) bytesBefore(limit time.Time) (uint64, error) {
 			hi = middle
 		}
 	}
-	return l.bytesBetween(0, lo)
+	if lo == l.head.First {
+		return 0, nil
+	}
+	// Each of these estimates can be too high: Pebble's counts whole blocks of keys, and the old records may be
+	// smaller than the average.
+	estimate, err := l.bytesBetween(l.head.First, lo)
+	all, allErr := l.bytesBetween(l.head.First, l.head.Next)
+	share := float64(lo-l.head.First) / float64(l.head.Next-l.head.First)
+	return min(estimate, uint64(share*float64(all))), errors.Join(err, allErr)
 }
 
 // isBefore is false for a record that cannot be read, because pruning stops there.

@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/grantd/grantd/internal/time/retry"
@@ -132,7 +134,32 @@ func (m *spaceManager) step(ctx context.Context) error {
 			return err
 		}
 	}
+	if s.isShort() {
+		if err := m.rewriteCutTables(ctx); err != nil && !errors.Is(err, ErrNoRoom) {
+			return err
+		}
+	}
 	return m.adjustBallast(s, kept)
+}
+
+// rewriteCutTables compacts the tables of which only a part was dropped, because they still hold all their values.
+func (m *spaceManager) rewriteCutTables(ctx context.Context) error {
+	tried := map[pebble.TableNum]bool{}
+	for {
+		levels, err := m.db.pdb.SSTables()
+		if err != nil {
+			return err
+		}
+		tables := slices.Concat(levels...)
+		i := slices.IndexFunc(tables, func(t pebble.SSTableInfo) bool { return t.Virtual && !tried[t.FileNum] })
+		if i < 0 {
+			return nil
+		}
+		tried[tables[i].FileNum] = true
+		if err := m.db.rewrite(ctx, [2][]byte{tables[i].Smallest.UserKey, tables[i].Largest.UserKey}); err != nil {
+			return err
+		}
+	}
 }
 
 // dropPruned removes the pruned records from the tables. The flush makes the heads durable first.

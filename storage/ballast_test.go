@@ -53,13 +53,16 @@ func (d *smallDisk) hasBallast() bool {
 	return err == nil
 }
 
+// used returns the size of the files, without the write-ahead logs.
 func (d *smallDisk) used(t *testing.T) (n int64) {
 	names, err := d.List("data")
 	noError(t, err)
 	for _, name := range names {
 		info, err := d.Stat("data/" + name)
 		noError(t, err)
-		n += info.Size()
+		if !strings.HasSuffix(name, ".log") {
+			n += info.Size()
+		}
 	}
 	return n
 }
@@ -154,8 +157,13 @@ func TestTheBallastGoesOnlyIfPruningMakesRoom(t *testing.T) {
 
 func TestPrunedRecordsLeaveTheDisk(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		disk := newSmallDisk(testBallast)
-		db := disk.open(t, 0)
+		disk := newSmallDisk(2 * reservedBytes) // Compactions need that much.
+		open := func() *DB {
+			db, err := Open("data", Options{FS: disk})
+			noError(t, err)
+			return db
+		}
+		db := open()
 		writeAudit(t, db, 4*testRecords)
 		before := disk.used(t)
 		var states []map[string]string
@@ -169,7 +177,7 @@ func TestPrunedRecordsLeaveTheDisk(t *testing.T) {
 			t.Errorf("the files take %d of %d bytes", after, before)
 		}
 		noError(t, db.Close())
-		db = disk.open(t, 0)
+		db = open()
 		for id, state := range states {
 			if !maps.Equal(dump(t, db.Group(uint16(id))), state) {
 				t.Errorf("the state of group %d has changed", id)
