@@ -42,6 +42,7 @@ func TestFullDisksAreRecovered(t *testing.T) {
 			c := newClusterOf(t, time.Hour)
 			for _, n := range c.add("n1", "n2", "n3") {
 				n.mountDisk()
+				n.Settings["http.drain"] = "0s"
 				n.Settings["audit.keep"] = "0s" // The log's first records must be the old ones.
 				n.start()
 			}
@@ -49,7 +50,7 @@ func TestFullDisksAreRecovered(t *testing.T) {
 			c.register()
 			accounts := c.connect("acme", 30)
 			for _, n := range c.nodes {
-				n.kill()
+				n.stop()
 				n.Settings["audit.keep"] = "30d"
 			}
 			c.writeOldAuditLog()
