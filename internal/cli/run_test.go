@@ -265,7 +265,8 @@ func TestOutputs(t *testing.T) {
 		"takeover":            "takeover",
 	} {
 		got := f.Against("", strings.Fields(args)...)
-		if got.Code != command.ExitDone {
+		lacksANode := name == "seal-status"
+		if (got.Code == command.ExitDone) == lacksANode {
 			t.Errorf("%s: exit %d, stderr %q", args, got.Code, got.Stderr)
 		}
 		clitest.Golden(t, name, got.Stdout)
@@ -276,7 +277,7 @@ func TestStatusIsAProbe(t *testing.T) {
 	f := grantd.NewFakeServer(t)
 	for name, args := range map[string]string{"status": "status", "status-json": "status --json"} {
 		got := f.Against("", strings.Fields(args)...)
-		if got.Code != command.ExitNeedsPerson || got.Stderr != "" {
+		if got.Code != command.ExitNeedsPerson || !strings.Contains(got.Stderr, "did not report: n3") {
 			t.Errorf("%s: exit %d, stderr %q", args, got.Code, got.Stderr)
 		}
 		clitest.Golden(t, name, got.Stdout)

@@ -1341,6 +1341,8 @@ export type Effect = {
   ends: boolean
   /** How many objects there are. Links, installs and deliveries are counted up to 1000. It is absent for sessions, which grantd does not store. */
   count?: number
+  /** True if there may be more objects than `count`, because a node did not answer in time. */
+  incomplete?: boolean
   /** The ids of up to 100 of the objects. */
   ids?: Array<string>
   /** A description for people, with what they can do. */
@@ -1409,6 +1411,8 @@ export type EventList = {
   events: Array<Event>
   /** The position after these events. Send it as `after` in your next request. */
   next: string
+  /** True if the list is shorter than `limit` although there may be more events, because some could not be read. A later request with `next` gets them. */
+  incomplete?: boolean
 }
 
 /** The query of `GET /v1/events`. */
@@ -1558,6 +1562,8 @@ export type FleetStatus = {
   silent?: Array<string>
   /** True if the key sees more accounts than were counted. */
   more?: boolean
+  /** True if findings or accounts may be missing, because a node did not report or not all accounts were counted. `healthy` then covers only the rest. */
+  incomplete?: boolean
 }
 
 /** How far an account's move between grantd and another system has come. */

@@ -190,7 +190,7 @@ if (changing) {
     const fresh = page?.querySelector('[data-live]')
     if (fresh && !busy) {
       old.replaceWith(fresh)
-      const [omissions, freshOmissions] = [document, page].map(root => root.querySelector('#incomplete'))
+      const [omissions, freshOmissions] = [document, page].map(root => root.querySelector('#omissions'))
       if (omissions.textContent !== freshOmissions.textContent) omissions.replaceWith(freshOmissions)
       asOf.querySelector('time').replaceWith(page.querySelector('#asof time'))
       const menu = document.querySelector('nav')
