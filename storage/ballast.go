@@ -40,7 +40,11 @@ func (s space) isFull() bool { return s.free < s.ballast }
 func (s space) isShort() bool { return s.free < 4*s.ballast }
 
 // worthPruning is how much pruning must free to justify using the ballast. Afterwards a new ballast fits.
-func (s space) worthPruning() uint64 { return 2 * s.ballast }
+func (s space) worthPruning() uint64 { return s.ballast * 3 / 2 }
+
+// largeLog is the size of an audit log that gets a ballast, and the least that a suggested retention frees. It
+// exceeds worthPruning, because the other nodes' files differ a little.
+func (s space) largeLog() uint64 { return 2 * s.ballast }
 
 // measureSpace also updates db.isShort. If known is false, the disk does not tell its size.
 func (db *DB) measureSpace() (s space, known bool) {
@@ -62,7 +66,7 @@ func (db *DB) makeRoom(o Options) error {
 	if !known || !s.isFull() {
 		return nil
 	}
-	outlook, err := db.auditOutlook(o, s.worthPruning())
+	outlook, err := db.auditOutlook(o, s.largeLog())
 	if err != nil { // The store is new, or Open reports what is wrong with it.
 		o.Logger.Debug("the audit log on a full disk cannot be measured", "err", err)
 		return nil
@@ -187,7 +191,7 @@ func (m *spaceManager) adjustBallast(s space, auditBytes uint64) error {
 		return fsys.RemoveAll(path)
 	}
 	fits := s.free >= 2*s.ballast
-	if m.allocated >= s.ballast || auditBytes < s.worthPruning() || !fits {
+	if m.allocated >= s.ballast || auditBytes < s.largeLog() || !fits {
 		return nil
 	}
 	m.allocated = s.ballast // A file system that cannot allocate is not asked again.

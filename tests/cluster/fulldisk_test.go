@@ -29,6 +29,7 @@ import (
 
 const (
 	fullDiskBytes = 1 << 30
+	ballastBytes  = 128 << 20
 	// The audit log of each node has auditDays days, with auditDayBytes of each.
 	auditDays, auditDayBytes = 20, 20 << 20
 	auditRecordBytes         = 8 << 10
@@ -97,8 +98,8 @@ func shortenRetention(c *cluster) {
 	}
 	for _, n := range c.nodes {
 		n.says(0, "pruning the audit log will make room")
-		c.eventually(n.Name+" has a new ballast, and room besides", func() error {
-			if free := n.freeBytes(); !n.hasBallast() || free < auditDays*auditDayBytes/4 {
+		c.eventually(n.Name+" gets the space of half its log back", func() error {
+			if free := n.freeBytes(); free < ballastBytes+auditDays*auditDayBytes/2 {
 				return fmt.Errorf("%d MiB are free; it runs: %v", free>>20, n.Running())
 			}
 			return nil
@@ -123,7 +124,7 @@ func (n *node) freeBytes() int64 {
 
 func (n *node) hasBallast() bool {
 	var file syscall.Stat_t
-	return syscall.Stat(filepath.Join(n.DataDir, "store", "BALLAST"), &file) == nil && file.Blocks*512 >= 128<<20
+	return syscall.Stat(filepath.Join(n.DataDir, "store", "BALLAST"), &file) == nil && file.Blocks*512 >= ballastBytes
 }
 
 // writeOldAuditLog gives the stopped nodes the same audit log of the last days.
