@@ -18,6 +18,8 @@ const (
 	// peerWarmUp is for how long a node watches an integration before it blames an account while no other works.
 	// After a restart, the first accounts of an outage seem to fail alone, and their stored failures suffice for an event.
 	peerWarmUp = 5 * time.Minute
+	// peerSample is among how many integrations deleted ones are sought.
+	peerSample = 8
 )
 
 // lastCall is how the latest call of an account has ended.
@@ -33,6 +35,28 @@ type peers map[string]peerGroup
 type peerGroup struct {
 	since time.Time // of the first call that this node has seen
 	calls []lastCall
+}
+
+// notePeer notes a call. The caller holds ts.mu.
+func (ts *tallies) notePeer(integration string, call lastCall) {
+	if _, known := ts.peers[integration]; !known {
+		ts.peers.dropSomeDeleted(ts.integrations)
+	}
+	ts.peers.note(integration, call)
+}
+
+// dropSomeDeleted looks at a few integrations, and forgets the deleted ones. It is called for each new one, so they
+// do not pile up while tenants come and go.
+func (p peers) dropSomeDeleted(integrations Integrations) {
+	left := peerSample
+	for id := range p { // in random order
+		if _, exists := integrations.Integration(id); !exists {
+			delete(p, id)
+		}
+		if left--; left == 0 {
+			return
+		}
+	}
 }
 
 func (p peers) note(integration string, call lastCall) {

@@ -1,10 +1,12 @@
 package proxy
 
 import (
+	"fmt"
 	"strconv"
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -69,5 +71,26 @@ func TestWorkingAccountEndsTheWaitAfterARestart(t *testing.T) {
 	p.note("crm", lastCall{ref: model.Ref{ID: "working"}, at: now})
 	if p.attribute("crm", model.FaultAccess, start, now) != model.FaultAccess {
 		t.Error("the failure does not count although another account works")
+	}
+}
+
+// onlyIntegration is a registry with one integration.
+type onlyIntegration struct {
+	Integrations
+	id string
+}
+
+func (o onlyIntegration) Integration(id string) (*integration.Integration, bool) {
+	return nil, id == o.id
+}
+
+func TestPeersOfDeletedIntegrationsAreForgotten(t *testing.T) {
+	ts := &tallies{integrations: onlyIntegration{id: "kept"}, peers: peers{}}
+	ts.notePeer("kept", lastCall{})
+	for i := range 100 {
+		ts.notePeer(fmt.Sprint("deleted-", i), lastCall{})
+	}
+	if _, isKept := ts.peers["kept"]; !isKept || len(ts.peers) > peerSample {
+		t.Errorf("%d integrations are remembered; the one that exists: %v", len(ts.peers), isKept)
 	}
 }

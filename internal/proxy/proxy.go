@@ -126,7 +126,7 @@ func New(c Config) *Proxy {
 		Config: c, transport: newTransport(c.Outgoing, c.Limits),
 		targets: newTargets(c),
 		loads:   loads{limits: c.Limits, all: make(map[model.Ref]*load)},
-		tallies: newTallies(c.Accounts, c.Outages),
+		tallies: newTallies(c.Accounts, c.Integrations, c.Outages),
 	}
 	p.closed, p.close = context.WithCancel(context.Background())
 	p.reverse = &httputil.ReverseProxy{ // p is the transport: RoundTrip, in send.go, adds the token

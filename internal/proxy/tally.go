@@ -61,12 +61,13 @@ func (t *tally) tick() time.Time {
 
 // tallies collects failed calls in memory, and sends them to the accounts' leaders. It is safe for concurrent use.
 type tallies struct {
-	accounts  Accounts
-	outages   *apioutage.Tracker
-	ctx       context.Context // ends with close
-	cancel    context.CancelFunc
-	senders   chan struct{}  // a semaphore
-	scheduled sync.WaitGroup // counts the timers
+	integrations Integrations
+	accounts     Accounts
+	outages      *apioutage.Tracker
+	ctx          context.Context // ends with close
+	cancel       context.CancelFunc
+	senders      chan struct{}  // a semaphore
+	scheduled    sync.WaitGroup // counts the timers
 
 	mu      sync.Mutex
 	closing bool
@@ -74,8 +75,8 @@ type tallies struct {
 	peers   peers
 }
 
-func newTallies(accounts Accounts, outages *apioutage.Tracker) *tallies {
-	ts := &tallies{accounts: accounts, outages: outages, senders: make(chan struct{}, maxTallySenders), all: make(map[model.Ref]*tally), peers: peers{}}
+func newTallies(accounts Accounts, integrations Integrations, outages *apioutage.Tracker) *tallies {
+	ts := &tallies{accounts: accounts, integrations: integrations, outages: outages, senders: make(chan struct{}, maxTallySenders), all: make(map[model.Ref]*tally), peers: peers{}}
 	ts.ctx, ts.cancel = context.WithCancel(context.Background())
 	return ts
 }
@@ -92,7 +93,7 @@ func (ts *tallies) failed(ref model.Ref, integration string, f model.CallFailure
 	f.Count, f.FirstAt, f.LastAt = 1, now, now
 	if f.Fault != model.FaultNone {
 		t.faultSince = cmp.Or(t.faultSince, now)
-		ts.peers.note(integration, lastCall{ref: ref, at: now, failed: true})
+		ts.notePeer(integration, lastCall{ref: ref, at: now, failed: true})
 		f.Fault = ts.peers.attribute(integration, f.Fault, t.faultSince, now)
 		if ts.outages.HasOutage(integration) { // Other nodes may serve the other failing accounts.
 			f.Fault = model.FaultNone
@@ -118,7 +119,7 @@ func (ts *tallies) succeeded(ref model.Ref, integration string, recordedFailure 
 	now := time.Now()
 	ts.mu.Lock()
 	defer ts.mu.Unlock()
-	ts.peers.note(integration, lastCall{ref: ref, at: now})
+	ts.notePeer(integration, lastCall{ref: ref, at: now})
 	if !recordedFailure && ts.all[ref] == nil {
 		return
 	}

@@ -147,7 +147,7 @@ func TestATallyIsSentAgainUnlessItMayHaveArrived(t *testing.T) {
 }
 
 func TestTalliesAreBounded(t *testing.T) {
-	ts := newTallies(nil, &apioutage.Tracker{})
+	ts := newTallies(nil, nil, &apioutage.Tracker{})
 	defer ts.close(t.Context())
 	var last model.Ref
 	for i := range maxTallies + 100 {
