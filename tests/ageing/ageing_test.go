@@ -50,7 +50,7 @@ func TestStoreAndHeapLevelOff(t *testing.T) {
 		}
 		before := in.observe(2*quarter, quarter)
 		after := in.observe(3*quarter, quarter)
-		compareStores(t, before.store, after.store)
+		compareStores(t, before.store, after.store, in.residents)
 		compareHeaps(t, before.heap, after.heap, quarter*in.visitors)
 		if after.goroutines > before.goroutines+in.residents { // An account has an actor for a minute after its work.
 			t.Errorf("the goroutines have grown from %d to %d", before.goroutines, after.goroutines)
@@ -90,7 +90,7 @@ const (
 	keyUseRecords = 64
 )
 
-func compareStores(t *testing.T, before, after census) {
+func compareStores(t *testing.T, before, after census, accounts int) {
 	rows := storeddata.Rows(t)
 	for _, kind := range slices.Sorted(maps.Keys(after)) {
 		was, is := before[kind], after[kind]
@@ -101,6 +101,8 @@ func compareStores(t *testing.T, before, after census) {
 		switch kind {
 		case "l": // The looks find a log at any point between two trims.
 			hasGrown = is.keys > (shards+1)*maxLogEntries
+		case "j": // Answers are deleted with the next one, so those of refreshes that came together are left.
+			hasGrown = is.keys > accounts
 		case "key-use/": // A record drops its deleted keys when it is written next, so each has about one.
 			hasGrown = is.keys > keyUseRecords || is.bytes > keyUseRecords*100
 		case "e": // Only a long run fills the outboxes. Each has one key for its bounds.
@@ -115,13 +117,8 @@ func compareStores(t *testing.T, before, after census) {
 	}
 }
 
-const (
-	// heapNoise allows for the sampling of the heap, and for buffers.
-	heapNoise = 128 << 10
-	// bytesOfDeletion is the memory that a node may keep for each deleted tenant. The proxy remembers the last calls of
-	// more integrations than any run makes.
-	bytesOfDeletion = 400
-)
+// heapNoise allows for the sampling of the heap, and for buffers.
+const heapNoise = 128 << 10
 
 func compareHeaps(t *testing.T, before, after map[string]int, deletedTenants int) {
 	functions := slices.SortedFunc(maps.Keys(after), func(a, b string) int { return cmp.Compare(after[b]-before[b], after[a]-before[a]) })
@@ -130,7 +127,7 @@ func compareHeaps(t *testing.T, before, after map[string]int, deletedTenants int
 	for _, function := range functions[:15] {
 		fmt.Fprintf(&change, "\n%8d -> %8d %s", before[function], after[function], function)
 	}
-	if total(after) > total(before)+heapNoise+deletedTenants*bytesOfDeletion {
+	if total(after) > total(before)+heapNoise {
 		t.Errorf("the heap has not levelled off: %s", &change)
 	} else {
 		t.Logf("heap: %s", &change)

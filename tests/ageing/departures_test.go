@@ -16,9 +16,8 @@ import (
 var boundedOtherwise = []string{
 	"internal/audit.(*recentReads)", "internal/oauth/scopereview.(*Recorder)", // until the next day
 	"internal/monitoring/apioutage.(*Tracker)", // for 90 minutes
-	"internal/proxy.peers",                     // for a fixed number of integrations
-	"runtime.",                                 // goroutines, which are reused
-	"storage.(*message)",                       // the entries of the log, until it is trimmed
+	"runtime.",           // goroutines, which are reused
+	"storage.(*message)", // the entries of the log, until it is trimmed
 }
 
 // TestDeletedTenantsLeaveNoMemory counts every allocation, and so finds leaks that are too small for the samples of

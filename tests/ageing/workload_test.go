@@ -140,6 +140,9 @@ func (in *installation) administer(hour int) {
 	in.ok(in.Admin.Status(ctx))
 	in.Metric("grantd_accounts")
 	if in.hasDays {
+		trial := fmt.Sprintf("trial-%05d", hour)
+		in.putIntegration(trial)
+		in.Must(in.Admin.DeleteIntegration(ctx, trial))
 		in.Must(in.Core("n1").Registry.SignOuts.Add(ctx, model.NewSecret(fmt.Sprint("session ", hour)), time.Now().Add(12*time.Hour)))
 	}
 }
