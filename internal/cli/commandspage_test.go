@@ -30,7 +30,7 @@ const commandsIntro = `<!-- Generated from the commands' help by: go test ./inte
 
 # Commands
 
-This page has the same texts as ` + "`grantd COMMAND --help`" + `. Flags can stand before or after the arguments. A command exits with 0 if it succeeded, with 1 if it failed or its result is incomplete, and with 2 if the command line is wrong, unless its description says otherwise.
+This page has the same texts as ` + "`grantd COMMAND --help`" + `. Flags can stand before or after the arguments. A command exits with 0 if it succeeded, with 1 if it failed, and with 2 if the command line is wrong, unless its description says otherwise.
 
 Most commands send requests to a running node. Their synopsis shows ` + "`[--addr ADDRESS] [--key KEY]`" + `:
 

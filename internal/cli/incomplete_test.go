@@ -10,7 +10,7 @@ import (
 	"github.com/grantd/grantd/wire"
 )
 
-func TestAnIncompleteResultIsNoSuccess(t *testing.T) {
+func TestCommandsSayThatAResultIsIncomplete(t *testing.T) {
 	healthy := wire.Status{Healthy: true, Verdict: "nothing", Shards: 2, ShardsCounted: 2}
 	lines := []wire.HistoryLine{{What: "created"}}
 	keys := []wire.SealKey{{Tenant: "acme", ID: 1, State: wire.SealKeyPrimary}}
@@ -39,14 +39,14 @@ func TestAnIncompleteResultIsNoSuccess(t *testing.T) {
 				t.Errorf("with a whole answer: %+v", got)
 			}
 			got = answering(t, c.partial).Against("", strings.Fields(c.args)...)
-			if got.Code != command.ExitFailed || !strings.Contains(got.Stdout, c.prints) || !strings.Contains(got.Stderr, "the result is incomplete: "+c.why) {
+			if got.Code != command.ExitDone || !strings.Contains(got.Stdout, c.prints) || !strings.Contains(got.Stderr, "the result is incomplete: "+c.why) {
 				t.Errorf("with a partial answer: %+v", got)
 			}
 		})
 	}
 }
 
-func TestExitStatusesThatAnIncompleteResultLeavesAlone(t *testing.T) {
+func TestOtherWaysToShowAPartialResult(t *testing.T) {
 	page := wire.History{History: []wire.HistoryLine{{What: "created"}}, NextCursor: "c7"}
 	for _, c := range []struct {
 		args   string

@@ -265,8 +265,7 @@ func TestOutputs(t *testing.T) {
 		"takeover":            "takeover",
 	} {
 		got := f.Against("", strings.Fields(args)...)
-		lacksANode := name == "seal-status"
-		if (got.Code == command.ExitDone) == lacksANode {
+		if got.Code != command.ExitDone {
 			t.Errorf("%s: exit %d, stderr %q", args, got.Code, got.Stderr)
 		}
 		clitest.Golden(t, name, got.Stdout)

@@ -70,7 +70,8 @@ func Run(ctx context.Context, root Command, args []string, env Env) int {
 	if in.Remote {
 		err = Explain(in, err)
 	}
-	return in.reportOmissions(Report(env, path, err))
+	in.reportOmissions()
+	return Report(env, path, err)
 }
 
 // Report prints an error on standard error and returns the exit status.

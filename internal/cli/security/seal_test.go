@@ -13,7 +13,7 @@ import (
 
 func TestSealStatusNamesNodesThatDoNotAnswer(t *testing.T) {
 	got := grantd.NewFakeServer(t).Against("", "seal", "status")
-	if got.Code != command.ExitFailed || strings.Count(got.Stderr, "no answer from n2;") != 1 {
+	if got.Code != command.ExitDone || strings.Count(got.Stderr, "no answer from n2;") != 1 {
 		t.Errorf("exit %d, stderr %q", got.Code, got.Stderr)
 	}
 }
