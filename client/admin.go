@@ -212,6 +212,11 @@ func (c *Client) download(ctx context.Context, method, path string, query url.Va
 	if err != nil {
 		return nil, err
 	}
+	return c.downloadAnswer(req)
+}
+
+// downloadAnswer is download for a request that has been prepared.
+func (c *Client) downloadAnswer(req *http.Request) (io.ReadCloser, error) {
 	res, err := withTimeout(c.http, func(time.Duration) time.Duration { return 0 }).Do(req)
 	if err != nil {
 		return nil, fmt.Errorf("grantd: %w", err)
@@ -222,7 +227,7 @@ func (c *Client) download(ctx context.Context, method, path string, query url.Va
 	defer func() { _ = res.Body.Close() }()
 	answer, err := io.ReadAll(io.LimitReader(res.Body, maxAnswer))
 	if err != nil {
-		return nil, fmt.Errorf("grantd: answer of %s %s broke off: %w", method, path, err)
+		return nil, fmt.Errorf("grantd: answer of %s %s broke off: %w", req.Method, req.URL.Path, err)
 	}
 	return nil, errorOf(res, answer)
 }

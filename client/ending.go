@@ -3,7 +3,6 @@ package client
 import (
 	"context"
 	"net/url"
-	"time"
 
 	"github.com/grantd/grantd/wire"
 )
@@ -38,25 +37,6 @@ func (c *Client) LinkResult(ctx context.Context, id string) (wire.LinkResult, er
 func (c *Client) CancelLink(ctx context.Context, id string) error {
 	_, err := call[struct{}](ctx, c, "DELETE", "/v1/links/"+url.PathEscape(id), nil, nil)
 	return err
-}
-
-// TraceFilter selects the uses of a key that are traced. The zero value selects all.
-type TraceFilter struct {
-	Since time.Time
-	// Previous leaves out what was done with the key's present value.
-	Previous bool
-}
-
-// TraceKey returns what an API key, which may have been deleted, or a person has left behind.
-func (c *Client) TraceKey(ctx context.Context, id string, f TraceFilter) (wire.KeyTrace, error) {
-	q := url.Values{"key": {id}}
-	if !f.Since.IsZero() {
-		q.Set("since", f.Since.UTC().Format(time.RFC3339Nano))
-	}
-	if f.Previous {
-		q.Set("previous", "true")
-	}
-	return call[wire.KeyTrace](ctx, c, "GET", "/v1/keys:trace", q, nil)
 }
 
 // PruneKey deletes an API key without withdrawing its present value, which can then be declared again.

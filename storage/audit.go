@@ -14,6 +14,9 @@ import (
 // auditKey is the key of the audit log's head.
 var auditKey = []byte{tagAudit}
 
+// auditRemovalKey is the key of the log's last removal. It sorts after all records.
+var auditRemovalKey = []byte{tagAudit, subRemoval}
+
 // EncodeAudit returns the batch to propose for a step of the group's audit log. It takes effect
 // only if the head still has the revision that was read.
 func EncodeAudit(s audit.Step) ([]byte, error) {
@@ -31,23 +34,42 @@ func EncodeAudit(s audit.Step) ([]byte, error) {
 	for number := s.Remove; number < s.Head.First; number++ {
 		b.Deletes = append(b.Deletes, appendNumber(auditKey, number))
 	}
+	if s.Removal != (audit.Removal{}) {
+		removal, err := json.Marshal(s.Removal)
+		if err != nil {
+			return nil, err
+		}
+		b.Puts = append(b.Puts, Put{Key: auditRemovalKey, Value: removal})
+	}
 	return b.Encode()
 }
 
 // AuditHead returns the head of the group's audit log and its revision; the zero Head and 0: there
 // is none yet.
 func (g *Group) AuditHead() (h audit.Head, rev uint64, err error) {
-	err = g.view(auditKey, func(v []byte, r uint64) error {
+	rev, err = g.readJSON(auditKey, "head of the audit log", &h)
+	return h, rev, err
+}
+
+// AuditRemoval returns the last removal from the group's audit log, which is zero if none was noted.
+func (g *Group) AuditRemoval() (r audit.Removal, err error) {
+	_, err = g.readJSON(auditRemovalKey, "last removal from the audit log", &r)
+	return r, err
+}
+
+// readJSON decodes the value of a key, and returns its revision, or 0 if there is no such key.
+func (g *Group) readJSON(key []byte, what string, into any) (rev uint64, err error) {
+	err = g.view(key, func(v []byte, r uint64) error {
 		rev = r
-		if err := json.Unmarshal(v, &h); err != nil {
-			return damaged("head of the audit log", err)
+		if err := json.Unmarshal(v, into); err != nil {
+			return damaged(what, err)
 		}
 		return nil
 	})
 	if errors.Is(err, ErrNotFound) {
-		return audit.Head{}, 0, nil
+		return 0, nil
 	}
-	return h, rev, err
+	return rev, err
 }
 
 // AuditRecords returns records of the audit log from a number on, in order: at least one, if there

@@ -145,6 +145,7 @@ func indexEnd(group uint16) []byte { return prefixEnd(appendGroup(nil, tagIndex,
 //	g | grant id | tenant 0x00 id  an active account that holds the grant
 //	u                              head of the audit log
 //	u | number                     record of the audit log
+//	u 0x02                         the last removal from the audit log
 //	purge                          the newest request to purge the replicas' files
 //	e                              bounds of the outbox
 //	e | number                     event
@@ -179,6 +180,8 @@ const (
 	subDelivered = 0x03
 	subQueue     = 0x04
 	subDue       = 0x05
+
+	subRemoval = 0x02
 
 	separator = 0x00
 	timeLen   = 12

@@ -14,6 +14,10 @@ const (
 	ActionChange = "change" // all other requests
 )
 
+// AuditEarlyRemoval is the request of the entry which says that the setting audit.max_size has removed entries. The
+// entry's ID is the time before which they were removed.
+const AuditEarlyRemoval = "prune audit.max_size"
+
 // AuditActions returns all actions.
 func AuditActions() []string { return []string{ActionToken, ActionProxy, ActionChange, ActionSignIn} }
 
@@ -52,6 +56,8 @@ type AuditPage struct {
 	// The number of parts that could not be read, or not completely in time. Unless it is 0, entries may be
 	// missing.
 	Unread int `json:"parts_unread"`
+	// The time from which the log is complete. It is absent unless entries of the period have been removed.
+	CompleteSince Time `json:"complete_since,omitzero"`
 	// False if the audit log is turned off on the node that answers.
 	Recording bool `json:"recording"`
 }

@@ -31,7 +31,8 @@ type Status struct {
 	// The number of failed token requests in the last hour, by class of failure. The field is absent if there
 	// were none, or if the key's scope is limited.
 	RefreshErrors map[string]int  `json:"refresh_errors,omitempty" minimum:"1"`
-	Backups       *BackupSchedule `json:"backups,omitempty"` // only for operator keys, if backups are scheduled
+	Backups       *BackupSchedule `json:"backups,omitempty"`   // only for operator keys, if backups are scheduled
+	AuditLog      *AuditLogSize   `json:"audit_log,omitempty"` // only if the key's scope is not limited
 	// The number of shards. The field is absent if the key's scope is limited.
 	Shards int `json:"shards,omitempty" minimum:"1"`
 	// The number of shards whose accounts were counted. The field is absent if that number is 0, or if the
@@ -86,6 +87,18 @@ type BackupSchedule struct {
 	Keep int `json:"keep"`
 	// When the last complete backup was made. It is null if no node knows of one.
 	LastAt Time `json:"last_at"`
+}
+
+// AuditLogSize is the disk space of the audit log on the node where it takes the most. It is up to a minute old, and
+// absent until a node has measured its log after the start.
+type AuditLogSize struct {
+	Node string `json:"node"`
+	// The estimated size in the node's files.
+	Bytes int64 `json:"bytes" minimum:"0"`
+	// The sustained rate at which the log grows. It is absent in the log's first hours, and while the log is turned off.
+	BytesPerDay *int64 `json:"bytes_per_day,omitempty" minimum:"0"`
+	// The size that the log reaches at that rate, with the settings `audit.keep` and `audit.max_size`.
+	ProjectedBytes *int64 `json:"projected_bytes,omitempty" minimum:"0"`
 }
 
 // IntegrationStatus holds the numbers of an integration's accounts.

@@ -11,7 +11,17 @@ type KeyTrace struct {
 	Actions []TracedAction `json:"actions"`
 	// Sentences about what the trace may lack.
 	Warnings []string `json:"warnings,omitempty"`
+	// True if a part of the period could not be read or listed. The warnings say why. Entries that are older than
+	// `audit.keep` do not count.
+	Incomplete bool `json:"incomplete,omitempty"`
+	// The time from which the audit log is complete. It is absent unless entries of the period have been removed.
+	CompleteSince Time `json:"complete_since,omitzero"`
+	// The percentage of the audit log that has been read. Only the lines of a stream have it, except the last.
+	Progress *int `json:"progress,omitempty" minimum:"0" maximum:"100"`
 }
+
+// TraceStreamType is the media type with which a caller asks for a [KeyTrace] in parts, one on each line.
+const TraceStreamType = "application/x-ndjson"
 
 // The kinds of a [TracedObject].
 const (

@@ -160,6 +160,14 @@ groups:
           summary: 'The disk of {{ $labels.instance }} has only {{ $value | humanize1024 }}B left'
           runbook: docs/monitoring.md#a-disk-is-nearly-full
 
+      - alert: GrantdAuditLogOutgrowsDisk
+        expr: max(grantd_findings{check="audit_log_size"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: At its sustained rate, the audit log leaves too little space on a node's disk
+          runbook: docs/monitoring.md#the-audit-log-outgrows-a-disk
+
       - alert: GrantdCertificateEnds
         expr: |
           grantd_certificate_expiry_timestamp_seconds - time() < 14 * 24 * 3600

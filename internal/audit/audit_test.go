@@ -2,6 +2,7 @@ package audit
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -34,6 +35,7 @@ type stepStore struct {
 	head    Head
 	rev     uint64
 	records []Stored
+	removal Removal
 	fail    []error // of the next commits
 }
 
@@ -54,6 +56,12 @@ func (s *stepStore) AuditRecords(from uint64, size int) (page []Stored, err erro
 	return page, nil
 }
 
+func (s *stepStore) AuditRemoval() (Removal, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.removal, nil
+}
+
 func (s *stepStore) Barrier(context.Context) error { return nil }
 
 func (s *stepStore) Commit(_ context.Context, step Step) (err error) {
@@ -68,7 +76,7 @@ func (s *stepStore) Commit(_ context.Context, step Step) (err error) {
 	if step.Expect != s.rev {
 		return model.ErrConflict
 	}
-	s.head, s.rev = step.Head, s.rev+1
+	s.head, s.rev, s.removal = step.Head, s.rev+1, cmp.Or(step.Removal, s.removal)
 	s.records = slices.DeleteFunc(s.records, func(r Stored) bool { return r.Number < step.Head.First })
 	s.records = append(s.records, step.Records...)
 	return err
@@ -76,6 +84,7 @@ func (s *stepStore) Commit(_ context.Context, step Step) (err error) {
 
 // Groups, Copies and Page implement Logs for one group.
 func (s *stepStore) Groups() []uint16       { return []uint16{0} }
+func (s *stepStore) Keep() time.Duration    { return 24 * time.Hour }
 func (s *stepStore) Copies(uint16) []string { return []string{"n1"} }
 
 func (s *stepStore) Pace(_ context.Context, step func()) { step() }
@@ -88,7 +97,7 @@ func TestEachEntryIsWrittenOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		key := newKey(t)
 		s := &stepStore{fail: []error{model.ErrNotOwner, model.ErrUnknownOutcome, model.ErrConflict, model.ErrNoQuorum, nil, model.ErrUnknownOutcome}}
-		l := Log{Key: func(context.Context) (signature.Key, error) { return key, nil }, Keep: 24 * time.Hour}
+		l := Log{Key: func(context.Context) (signature.Key, error) { return key, nil }}
 		began := time.Now()
 		r := NewRecorder(RecorderConfig{
 			Node: "n1", Boot: "b", GroupOf: func(model.Ref) uint16 { return 0 }, Logger: slog.New(slog.DiscardHandler),
@@ -106,7 +115,7 @@ func TestEachEntryIsWrittenOnce(t *testing.T) {
 			t.Errorf("stats %+v", got)
 		}
 		var ids []string
-		err := Entries(t.Context(), s, began, time.Now(), nil, func(e Entry) error { ids = append(ids, e.ID); return nil })
+		_, err := Entries(t.Context(), s, began, time.Now(), nil, func(e Entry) error { ids = append(ids, e.ID); return nil })
 		if err != nil || len(ids) != rounds*each || !slices.IsSorted(ids) {
 			t.Errorf("entries %q, %v", ids, err)
 		}
@@ -115,44 +124,11 @@ func TestEachEntryIsWrittenOnce(t *testing.T) {
 		}
 
 		time.Sleep(23*time.Hour + 57*time.Minute) // two rounds are older than a day now
-		if more, err := l.Prune(t.Context(), s); more || err != nil || s.head.First != 3 || len(s.records) != rounds-2 {
-			t.Errorf("%v, %v: the log begins with %d and has %d records", more, err, s.head.First, len(s.records))
+		if removed, err := l.RemoveBefore(t.Context(), s, time.Now().Add(-24*time.Hour)); removed != 2 || err != nil || s.head.First != 3 || len(s.records) != rounds-2 {
+			t.Errorf("%v, %v: the log begins with %d and has %d records", removed, err, s.head.First, len(s.records))
 		}
 		if n, faults, err := Verify(t.Context(), s, []signature.Public{key.Public()}); n != rounds-2 || len(faults) != 0 || err != nil {
 			t.Errorf("after the removal: %d records, faults %v, %v", n, faults, err)
-		}
-	})
-}
-
-// countedReads counts how often records are read.
-type countedReads struct {
-	*stepStore
-	reads int
-}
-
-func (s *countedReads) AuditRecords(from uint64, size int) ([]Stored, error) {
-	s.reads++
-	return s.stepStore.AuditRecords(from, size)
-}
-
-// TestAppendingRarelyLooksForOldRecords also checks that appending alone keeps the log short, because
-// a node that restarts often never calls Prune.
-func TestAppendingRarelyLooksForOldRecords(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		const kept = 4 * removeEvery
-		key, s := newKey(t), &countedReads{stepStore: &stepStore{}}
-		l := Log{Key: func(context.Context) (signature.Key, error) { return key, nil }, Keep: kept * time.Minute}
-		for n := range uint64(3 * kept) {
-			if n == kept && s.reads > kept/removeEvery {
-				t.Errorf("%d appends read %d records, although none is old", n, s.reads)
-			}
-			if err := l.Append(t.Context(), s, Parcel{Node: "n1", Boot: "b", Number: n + 1}); err != nil {
-				t.Fatal(err)
-			}
-			time.Sleep(time.Minute)
-		}
-		if n := len(s.records); n < kept || n > kept+removeEvery {
-			t.Errorf("the log has %d records, want %d to %d", n, kept, kept+removeEvery)
 		}
 	})
 }
@@ -222,7 +198,7 @@ func TestRepetitionsInAFleet(t *testing.T) {
 // TestVerifyNoticesEveryChange changes a log in all ways that somebody could who writes to a disk.
 func TestVerifyNoticesEveryChange(t *testing.T) {
 	key := newKey(t)
-	l := Log{Key: func(context.Context) (signature.Key, error) { return key, nil }, Keep: time.Hour}
+	l := Log{Key: func(context.Context) (signature.Key, error) { return key, nil }}
 	write := func() *stepStore {
 		s := &stepStore{}
 		for n := range uint64(5) {

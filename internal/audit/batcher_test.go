@@ -25,7 +25,7 @@ func TestNodesShareSteps(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				const nodes, each, pause = 3, 100, 70 * time.Millisecond
 				key, s, began := newKey(t), &stepStore{fail: fail}, time.Now()
-				l := Log{Key: func(context.Context) (signature.Key, error) { return key, nil }, Keep: time.Hour}
+				l := Log{Key: func(context.Context) (signature.Key, error) { return key, nil }}
 				var batcher Batcher
 				var recording sync.WaitGroup
 				for node := range nodes {
@@ -48,7 +48,7 @@ func TestNodesShareSteps(t *testing.T) {
 				recording.Wait()
 
 				seen := map[string]int{}
-				err := Entries(t.Context(), s, began, time.Now(), nil, func(e Entry) error { seen[e.ID]++; return nil })
+				_, err := Entries(t.Context(), s, began, time.Now(), nil, func(e Entry) error { seen[e.ID]++; return nil })
 				if err != nil || len(seen) != nodes*each {
 					t.Errorf("the log has %d of %d entries, %v", len(seen), nodes*each, err)
 				}

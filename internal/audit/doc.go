@@ -6,8 +6,11 @@
 //
 //	entry.go      what an entry says
 //	recorder.go   gathers entries, and leaves out repetitions
-//	log.go        appends records to a shard's log, and removes old ones
+//	log.go        appends records to a shard's log
+//	removal.go    removes old records, and says from when a log is complete
 //	chain.go      the records as they are stored, and how they are checked
 //	read.go       the entries of all shards in one stream
 //	export.go     the signed file of entries, and how it is checked
+//
+// Package retention decides which records are removed, and measures the log's size.
 package audit

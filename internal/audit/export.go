@@ -19,7 +19,8 @@ const purposeExport signature.Purpose = "grantd audit export"
 
 // End is the last line of an export, which shows that nothing before it was changed or cut off.
 type End struct {
-	Entries   int              `json:"entries"`
+	Entries int `json:"entries"`
+	// Since and Until enclose the period of which the file has all entries.
 	Since     time.Time        `json:"since"`
 	Until     time.Time        `json:"until"`
 	PublicKey signature.Public `json:"public_key"`
@@ -49,6 +50,14 @@ func (e *Export) Add(entry any) error {
 	return e.write(entry)
 }
 
+// CompleteOnlySince shortens the period that the last line names, if the log lacks its beginning.
+func (e *Export) CompleteOnlySince(at time.Time) {
+	e.end.Since = later(e.end.Since, at.UTC())
+	if e.end.Since.After(e.end.Until) {
+		e.end.Since = e.end.Until
+	}
+}
+
 // Close writes the last line.
 func (e *Export) Close(k signature.Key) (err error) {
 	e.end.PublicKey = k.Public()
@@ -75,6 +84,28 @@ func (e End) seal(lines hash.Hash) (sum [sha512.Size]byte) {
 	own, _ := json.Marshal(e) // strings, numbers and times always have a JSON
 	_, _ = lines.Write(own)
 	return [sha512.Size]byte(lines.Sum(nil))
+}
+
+// EndWatcher is a writer that finds the last line of the export that is written to it.
+type EndWatcher struct{ tail []byte }
+
+// maxEndLine is more than the last line has.
+const maxEndLine = 1024
+
+// Write implements io.Writer.
+func (w *EndWatcher) Write(p []byte) (int, error) {
+	w.tail = append(w.tail[max(len(w.tail)-maxEndLine, 0):], p...)
+	return len(p), nil
+}
+
+// End returns the last line without checking it, or the zero End if the export was cut off.
+func (w *EndWatcher) End() End {
+	text := bytes.TrimSpace(w.tail)
+	var last endLine
+	if json.Unmarshal(text[bytes.LastIndexByte(text, '\n')+1:], &last) != nil || last.End == nil {
+		return End{}
+	}
+	return *last.End
 }
 
 // maxLine is more than any entry has.

@@ -35,6 +35,8 @@ type Step struct {
 	Records []Stored // the last one has the number Head.Next-1
 	// Remove is the oldest record before; those up to Head.First are removed.
 	Remove uint64
+	// Removal is zero if the step removes no record.
+	Removal Removal
 }
 
 // Records are the records of one copy of a log.
@@ -44,6 +46,8 @@ type Records interface {
 	// AuditRecords returns records from a number on, in order: at least one, if there is any, and
 	// no more than fit into about size bytes.
 	AuditRecords(from uint64, size int) ([]Stored, error)
+	// AuditRemoval returns the last removal, which is zero if none was noted.
+	AuditRemoval() (Removal, error)
 }
 
 // Store is the log of one group that this node owns. Reads show all that was committed before.
@@ -62,25 +66,17 @@ type Store interface {
 type Log struct {
 	// Key returns the key that signs records.
 	Key func(context.Context) (signature.Key, error)
-	// Keep is how long records are kept.
-	Keep time.Duration
 }
 
 const (
 	// tries is how often a step is tried while other nodes write to the same log.
 	tries = 16
-	// removeAtOnce bounds the records that one step removes.
-	removeAtOnce = 64
-	// removeEvery is how many records are appended between two looks for old ones. A look reads
-	// and decodes the oldest record, which costs as much as appending one.
-	removeEvery = removeAtOnce / 2
 	// sentAtMost bounds Head.Written. A node that was not heard of for longest is forgotten: its
 	// parcel is not under way any more.
 	sentAtMost = 64
 )
 
-// Append appends a record for each parcel that was not appended before, in one step. From time to
-// time it also removes old records, faster than it appends new ones.
+// Append appends a record for each parcel that was not appended before, in one step.
 func (l *Log) Append(ctx context.Context, s Store, parcels ...Parcel) error {
 	key, err := l.Key(ctx)
 	if err != nil {
@@ -90,11 +86,6 @@ func (l *Log) Append(ctx context.Context, s Store, parcels ...Parcel) error {
 		for _, p := range parcels {
 			if sent := h.Written[p.Node]; sent.Boot == p.Boot && sent.Number >= p.Number {
 				continue
-			}
-			if h.Next%removeEvery == 0 {
-				if h.First, err = l.firstKept(s, *h); err != nil {
-					return false, err
-				}
 			}
 			r := Record{Number: h.Next, Before: h.Sum, At: time.Now().UTC(), Parcel: p}
 			sealed, err := r.seal(key)
@@ -124,18 +115,6 @@ func (h *Head) note(p Parcel, at time.Time) {
 	}
 }
 
-// Prune removes records that are too old. more reports that there are further ones.
-func (l *Log) Prune(ctx context.Context, s Store) (more bool, err error) {
-	err = l.step(ctx, s, func(h *Head, step *Step) (bool, error) {
-		if h.First, err = l.firstKept(s, *h); err != nil {
-			return false, err
-		}
-		more = h.First-step.Remove == removeAtOnce
-		return h.First > step.Remove, nil
-	})
-	return more, err
-}
-
 // step has change fill in a step, and commits it. change returns false if there is nothing to do.
 func (l *Log) step(ctx context.Context, s Store, change func(*Head, *Step) (bool, error)) error {
 	again := func(err error) bool { return errors.Is(err, model.ErrConflict) }
@@ -158,20 +137,4 @@ func (l *Log) step(ctx context.Context, s Store, change func(*Head, *Step) (bool
 		}
 		return err
 	})
-}
-
-// firstKept returns the first record that is not too old, or a number before it if there are many.
-func (l *Log) firstKept(s Store, h Head) (uint64, error) {
-	limit := time.Now().Add(-l.Keep)
-	for first := h.First; ; {
-		page, err := s.AuditRecords(first, 0)
-		if err != nil || len(page) == 0 {
-			return first, err
-		}
-		r, err := Open(page[0].Sealed)
-		if err != nil || !r.At.Before(limit) || first-h.First == removeAtOnce {
-			return first, nil // a record that cannot be read stays, and verifying finds it
-		}
-		first++
-	}
 }

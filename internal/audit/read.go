@@ -30,6 +30,7 @@ type Query struct {
 type Page struct {
 	Head    Head     `json:"head"`
 	Records []Stored `json:"records,omitempty"`
+	Removal Removal  `json:"removal,omitzero"`
 	// Damage says which stored data is invalid. The page then has nothing else.
 	Damage string `json:"damage,omitempty"`
 	// Node has answered, and FromReplica says that it does not lead the group. [Logs.Page] sets them if
@@ -40,7 +41,10 @@ type Page struct {
 
 // Read reads a page from this node's copy of a log.
 func Read(r Records, q Query) (p Page, err error) {
-	if p.Head, _, err = r.AuditHead(); err != nil || p.Head.Next == p.Head.First {
+	if p.Head, _, err = r.AuditHead(); err != nil {
+		return p, err
+	}
+	if p.Removal, err = r.AuditRemoval(); err != nil || p.Head.Next == p.Head.First {
 		return p, err
 	}
 	first := max(q.From, p.Head.First)
@@ -85,14 +89,29 @@ type Logs interface {
 	Page(ctx context.Context, node string, group uint16, q Query) (Page, error)
 	// Pace runs a short step of a long read when the node has time for it, or when patience ends.
 	Pace(patience context.Context, step func())
+	// Keep returns how long records are kept.
+	Keep() time.Duration
 }
 
 // Entries calls fn with the entries from since to until, until fn fails. They are in order of time,
 // but for those of different nodes within a second. It may leave out entries that do not meet the needs.
-func Entries(ctx context.Context, logs Logs, since, until time.Time, needs Needs, fn func(Entry) error) error {
+// It returns the time from which the logs were complete, which is zero if they had all their entries.
+func Entries(ctx context.Context, logs Logs, since, until time.Time, needs Needs, fn func(Entry) error) (completeSince time.Time, err error) {
 	var all readers
 	for _, group := range logs.Groups() {
-		r := &reader{logs: logs, group: group, until: until, query: Query{Since: since}, since: since, needs: needs}
+		all = append(all, &reader{logs: logs, group: group, until: until, query: Query{Since: since}, since: since, needs: needs})
+	}
+	err = merge(ctx, all, fn)
+	for _, r := range all {
+		completeSince = later(completeSince, r.completeSince)
+	}
+	return completeSince, err
+}
+
+// merge calls fn with the entries of some logs in order of time.
+func merge(ctx context.Context, logs readers, fn func(Entry) error) error {
+	var all readers
+	for _, r := range logs {
 		more, err := r.more(ctx)
 		if err != nil {
 			return err
@@ -123,13 +142,14 @@ func Entries(ctx context.Context, logs Logs, since, until time.Time, needs Needs
 
 // reader reads the log of one group.
 type reader struct {
-	logs         Logs
-	group        uint16
-	since, until time.Time
-	needs        Needs
-	query        Query
-	records      []Stored // of the present page that are left
-	entries      []Entry  // of the present record that are left
+	logs          Logs
+	group         uint16
+	since, until  time.Time
+	needs         Needs
+	query         Query
+	records       []Stored // of the present page that are left
+	entries       []Entry  // of the present record that are left
+	completeSince time.Time
 }
 
 // more reports whether there is another entry, and makes it the first of entries. It reads to the
@@ -146,6 +166,9 @@ func (r *reader) more(ctx context.Context) (bool, error) {
 			page, err := r.logs.Page(ctx, "", r.group, r.query)
 			if err != nil {
 				return false, fmt.Errorf("audit log of group %d: %w", r.group, err)
+			}
+			if r.query.From < page.Head.First { // Later removals concern only records that have been read.
+				r.completeSince = later(r.completeSince, page.CompleteSince(r.logs.Keep()))
 			}
 			if r.records = page.Records; len(r.records) == 0 {
 				return false, nil

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+
+	"github.com/grantd/grantd/internal/time/retry"
 )
 
 const (
@@ -54,6 +56,8 @@ type Search struct {
 	Each func(*Entry)
 	// Progress may be nil. Otherwise it is told about how much of the period has been read. It must not block.
 	Progress func(percent int)
+	// Retries is how often a page that cannot be read is asked for again, with pauses that double from a second.
+	Retries int
 }
 
 // Found is the result of a [Search].
@@ -67,6 +71,8 @@ type Found struct {
 	FromReplica []uint16
 	// Unread are the groups whose log could not be read, or not to the end before the context ended.
 	Unread []uint16
+	// CompleteSince is the time before which entries have been removed, or zero if none has been.
+	CompleteSince time.Time
 }
 
 // Find searches the logs of all groups. It returns what it could read, and says what it could not.
@@ -250,12 +256,17 @@ func (f *finder) page(ctx context.Context, group uint16, q Query) (Page, error) 
 	if err := ctx.Err(); err != nil {
 		return Page{}, err
 	}
-	page, err := f.logs.Page(ctx, "", group, q)
+	var page Page
+	err := retry.Do(ctx, 1+f.Retries, time.Second, func(error) bool { return true }, func() (err error) {
+		page, err = f.logs.Page(ctx, "", group, q)
+		return err
+	})
 	if err != nil {
 		return page, err
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	f.found.CompleteSince = later(f.found.CompleteSince, page.CompleteSince(f.logs.Keep()))
 	if !slices.Contains(f.found.Nodes, page.Node) {
 		f.found.Nodes = append(f.found.Nodes, page.Node)
 	}

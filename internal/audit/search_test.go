@@ -25,6 +25,7 @@ type searchedLogs struct {
 }
 
 func (l *searchedLogs) Groups() []uint16       { return []uint16{0, 1, 2} }
+func (l *searchedLogs) Keep() time.Duration    { return 24 * time.Hour }
 func (l *searchedLogs) Copies(uint16) []string { return nil }
 
 func (l *searchedLogs) Pace(patience context.Context, step func()) {
@@ -49,7 +50,7 @@ func (l *searchedLogs) Page(_ context.Context, _ string, group uint16, q Query) 
 // Each entry has its own generation.
 func (l *searchedLogs) fill(t *testing.T) (all []Entry) {
 	key, random := newKey(t), rand.New(rand.NewPCG(1, 2))
-	log := Log{Key: func(context.Context) (signature.Key, error) { return key, nil }, Keep: 24 * time.Hour}
+	log := Log{Key: func(context.Context) (signature.Key, error) { return key, nil }}
 	for number := range uint64(300) {
 		p := Parcel{Node: "n1", Boot: "b", Number: number + 1}
 		for range 1 + random.IntN(4) {

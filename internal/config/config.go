@@ -224,6 +224,8 @@ type Events struct {
 type Audit struct {
 	// Keep is how long its entries are kept. 0: nothing is recorded, and what is there stays.
 	Keep time.Duration
+	// MaxSize bounds its size on this node, in bytes. 0 means no bound.
+	MaxSize int
 }
 
 // Backup configures the backups that the cluster makes by itself.

@@ -145,6 +145,7 @@ func (c *Config) keys() []key {
 		{"events.refreshed", &c.Events.Refreshed, "false", "", "If true, every refresh appears in the event stream. If false, a refresh appears there only while a webhook subscribes to the event for refreshes."},
 
 		{"audit.keep", &c.Audit.Keep, "30d", "0s to 3650d", "How long entries of the audit log are kept. 0 turns the audit log off."},
+		{"audit.max_size", (*size)(&c.Audit.MaxSize), "0", "0 to 1024TiB", "The disk space that the audit log may take on one node, such as 3GiB. Beyond it, the oldest days are removed before audit.keep has passed, but never the last seven. 0 means no limit."},
 
 		{"backup.address", (*address)(&c.Backup.Address), "", "", "The bucket for scheduled backups, as s3://BUCKET/PREFIX. Every node needs the same value. If empty, no backups are scheduled."},
 		{"backup.every", &c.Backup.Every, "1h", "1m to 30d", "The time between two scheduled backups."},

@@ -51,6 +51,9 @@ func (c Config) check() Problems {
 	if c.Audit.Keep > 0 && c.Audit.Keep < time.Hour {
 		k.bad("audit.keep", "%v is less than 1h; write 0 to record nothing", c.Audit.Keep)
 	}
+	if c.Audit.MaxSize > 0 && c.Audit.MaxSize < 1<<20 {
+		k.bad("audit.max_size", "%d bytes are less than 1MiB; write the size with its unit, such as 3GiB", c.Audit.MaxSize)
+	}
 	k.backup(c.Backup)
 	k.traces(c.Traces)
 	return k.problems

@@ -54,6 +54,7 @@ func TestValidateNamesKeyAndRemedy(t *testing.T) {
 	}{
 		"name":            {func(c *Config) { c.Node.Name = "a b" }, "node.name: bad name: the node's name has ' ' at byte 1; use letters, digits and . _ - : @ +, beginning with a letter or digit"},
 		"data":            {func(c *Config) { c.Node.DataDir = "" }, "node.data_dir: is empty; name the folder of the store, such as ./data"},
+		"size, no unit":   {func(c *Config) { c.Audit.MaxSize = 3 }, "audit.max_size: 3 bytes are less than 1MiB; write the size with its unit, such as 3GiB"},
 		"no collector":    {func(c *Config) { c.Traces.Endpoint = "collector:4318" }, `traces.endpoint: "collector:4318" is not the URL of a collector; write it like http://127.0.0.1:4318`},
 		"secret there":    {func(c *Config) { c.Traces.Endpoint = "http://me:secret@collector:4318" }, `traces.endpoint: must not hold a user, a password or a query; write it like http://127.0.0.1:4318, and set OTEL_EXPORTER_OTLP_HEADERS in the environment`},
 		"no part":         {func(c *Config) { c.Traces.Ratio = math.NaN() }, `traces.ratio: NaN is not between 0 and 1`},

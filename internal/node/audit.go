@@ -12,10 +12,10 @@ import (
 	"github.com/grantd/grantd/cluster/route"
 	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/audit"
+	"github.com/grantd/grantd/internal/audit/retention"
 	"github.com/grantd/grantd/internal/audit/signature"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/pace"
-	"github.com/grantd/grantd/internal/time/retry"
 	"github.com/grantd/grantd/internal/web/httpapi"
 	"github.com/grantd/grantd/storage"
 )
@@ -25,15 +25,13 @@ const (
 	auditWait = 5 * time.Second
 	// auditDrain is how long a node that stops tries to write what it has recorded.
 	auditDrain = 3 * time.Second
-	// pruneEvery is the pause between two looks for records that are too old. Each record that is
-	// written also removes some.
-	pruneEvery = time.Hour
 )
 
 // startAudit starts the audit log.
-func (core *Core) startAudit(keep time.Duration) {
-	core.auditLog = audit.Log{Key: core.Registry.Signing.SigningKey, Keep: keep}
-	if keep == 0 {
+func (core *Core) startAudit(policy retention.Policy) {
+	core.auditLog = audit.Log{Key: core.Registry.Signing.SigningKey}
+	core.auditPolicy = policy
+	if policy.Keep == 0 {
 		return
 	}
 	core.Audit = audit.NewRecorder(audit.RecorderConfig{
@@ -116,23 +114,6 @@ func (core *Core) appendOwnAudit(ctx context.Context, group uint16, p audit.Parc
 	})
 }
 
-// pruneAudit removes old records from the logs of the groups that this node owns, until ctx ends.
-func (core *Core) pruneAudit(ctx context.Context) {
-	for core.auditLog.Keep > 0 && retry.Sleep(ctx, pruneEvery) {
-		for _, g := range core.host.Groups() {
-			for more := true; more; {
-				if _, owned := g.IsLeader(); !owned {
-					break
-				}
-				var err error
-				if more, err = core.auditLog.Prune(ctx, auditStore{g.State(), g}); err != nil && ctx.Err() == nil {
-					core.log.Warn("old records of the audit log were not removed", "group", g.State().ID(), "err", err)
-				}
-			}
-		}
-	}
-}
-
 // AuditLog returns the audit log of the whole cluster.
 func (core *Core) AuditLog() httpapi.Audit { return auditLogs{core} }
 
@@ -157,7 +138,7 @@ func (a auditLogs) Took(e audit.Entry) { a.core.Audit.Took(e) }
 func (a auditLogs) Record(e audit.Entry) { a.core.Audit.Record(e) }
 
 // Entries implements httpapi.Audit.
-func (a auditLogs) Entries(ctx context.Context, since, until time.Time, needs audit.Needs, fn func(audit.Entry) error) error {
+func (a auditLogs) Entries(ctx context.Context, since, until time.Time, needs audit.Needs, fn func(audit.Entry) error) (time.Time, error) {
 	var y pace.Yielder
 	return audit.Entries(ctx, a, since, until, needs, func(e audit.Entry) error { y.Yield(); return fn(e) })
 }
@@ -167,8 +148,8 @@ func (a auditLogs) Find(ctx context.Context, s audit.Search) audit.Found {
 	return audit.Find(ctx, a, s)
 }
 
-// Recording implements httpapi.Audit.
-func (a auditLogs) Recording() bool { return a.core.Audit != nil }
+// Keep implements httpapi.Audit and audit.Logs.
+func (a auditLogs) Keep() time.Duration { return a.core.auditPolicy.Keep }
 
 // Verify implements httpapi.Audit.
 func (a auditLogs) Verify(ctx context.Context) (records int, faults []audit.Fault, err error) {

@@ -35,13 +35,14 @@ func TestAuditLogOutlivesItsWriter(t *testing.T) {
 		kept := make(map[uint64]bool)
 		c.Await(time.Minute, "the audit log can be read", func() bool {
 			var last time.Time
-			return nil == log.Entries(t.Context(), began, killed, nil, func(e audit.Entry) error {
+			_, err := log.Entries(t.Context(), began, killed, nil, func(e audit.Entry) error {
 				if e.At.Before(last) || e.Node != "n1" {
 					t.Errorf("%+v comes after %v", e, last)
 				}
 				last, kept[e.Generation] = e.At, true
 				return nil
 			})
+			return err == nil
 		})
 		var oldest time.Duration // of those that are lost
 		for i := range n {

@@ -38,7 +38,7 @@ func TestSearchOfTheAuditLogSaysWhoAnswered(t *testing.T) {
 				<-time.After(time.Millisecond)
 			}
 			exported := 0
-			err := c.Core("n2").AuditLog().Entries(t.Context(), began, time.Now(), nil, func(audit.Entry) error { exported++; return nil })
+			_, err := c.Core("n2").AuditLog().Entries(t.Context(), began, time.Now(), nil, func(audit.Entry) error { exported++; return nil })
 			if search(); err != nil || exported != n+i+1 || len(found.Entries) != exported {
 				t.Fatalf("of %d entries, %d are found and %d exported: %v", n+i+1, len(found.Entries), exported, err)
 			}

@@ -29,6 +29,7 @@ import (
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/envelope"
 	"github.com/grantd/grantd/internal/audit"
+	"github.com/grantd/grantd/internal/audit/retention"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/outgoing"
@@ -266,7 +267,7 @@ func BenchmarkAuditedTokens(b *testing.B) {
 	turn := func(log httpapi.Audit) func() float64 {
 		c := newClient(b, httpapi.Server(x.api(log)), "", key.Reveal())
 		return func() float64 {
-			x.core.startAudit(24 * time.Hour) // has seen no caller yet
+			x.core.startAudit(retention.Policy{Keep: 24 * time.Hour}) // has seen no caller yet
 			var next atomic.Int64
 			r := rate(64, func(int) {
 				one := *c

@@ -27,6 +27,8 @@ const (
 	erasingAtOnce = 4
 	// erasurePage is how many events or revocations are read at once.
 	erasurePage = 256
+	// auditPruneMargin is far more than the audit log takes to remove entries that have expired.
+	auditPruneMargin = 2 * time.Hour
 )
 
 // copies implements offboarding.Copies.
@@ -59,7 +61,7 @@ func (c copies) Erase(ctx context.Context, subjects []erasure.Subject) (e jobs.E
 		return e, err
 	}
 	e.At = time.Now().UTC()
-	if keep := core.auditLog.Keep; keep > 0 {
+	if keep := core.auditPolicy.Keep; keep > 0 {
 		e.AuditUntil = e.At.Add(keep + erasure.FilesWithin)
 	}
 	if s := core.backups.scheduled.Load(); s != nil {
@@ -183,8 +185,8 @@ func rewriteEvents(ctx context.Context, g *consensus.Group, events []model.Store
 // dropped the entries of that time.
 func (core *Core) purgeFiles(ctx context.Context) {
 	var repeatAfter time.Duration
-	if keep := core.auditLog.Keep; keep > 0 {
-		repeatAfter = keep + 2*pruneEvery
+	if keep := core.auditPolicy.Keep; keep > 0 {
+		repeatAfter = keep + auditPruneMargin
 	}
 	core.host.RunPurges(ctx, repeatAfter)
 }

@@ -129,6 +129,7 @@ func (core *Core) ownReport(context.Context, uint16, struct{}) (health.Report, e
 	r.Providers, r.Receivers = core.providerHealth(), core.Webhooks.Receivers()
 	_, r.Parked, _ = core.Webhooks.Open()
 	r.DiskFree, r.DiskSize, _ = core.db.Disk()
+	r.StoreBytes, r.AuditLog = core.db.Metrics().DiskBytes, core.auditForecast()
 	r.DamagedLogs = core.db.DamagedLogs()
 	r.Rotation, r.RotationSince = core.Rotation.Trouble()
 	r.Purge, r.PurgeSince = core.host.PurgeTrouble()

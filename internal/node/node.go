@@ -224,7 +224,8 @@ func (n *Node) openCore(ctx context.Context, o Options, store *bucket.Store) (*C
 		FS: faultyDisk(), Caches: cache.ProcessBudget(), Rotation: rotationPolicy(),
 		Transport: transport(n.outgoing, c.Refresh.Concurrency), WebhookTransport: transport(n.outgoing, webhookConns), CheckWebhookURL: n.outgoing.Reach, outgoingProxy: n.outgoing.Proxy,
 		EmitRefreshEvents: c.Events.Refreshed, Logger: o.Logger, Tracer: n.traces.Tracer(), Failpoint: hook,
-		Rates: access.NewRates(c.Limits.KeyRequests, c.Limits.TenantRequests), KeepAudit: c.Audit.Keep, httpCert: n.cert, Bucket: store, DirID: fencing.DirID(c.Node.DataDir),
+		Rates: access.NewRates(c.Limits.KeyRequests, c.Limits.TenantRequests), KeepAudit: c.Audit.Keep, MaxAuditBytes: uint64(c.Audit.MaxSize),
+		httpCert: n.cert, Bucket: store, DirID: fencing.DirID(c.Node.DataDir),
 	})
 }
 

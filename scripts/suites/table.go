@@ -68,7 +68,7 @@ var suites = []*suite{
 		flags: append([]string{"-race", "-short"}, oneProcessor...),
 		tests: []pattern{
 			"internal/node", "actors/...", "tests/sim", "tests/behaviour", "cluster/...", "storage/...", "envelope/...", "wire/...", "client/...", "bench/...",
-			"internal/moving/accountfile/nango", "internal/audit", "internal/cache", "internal/backup/...", "internal/cli/...", "internal/connect", "internal/connect/exchange", "internal/events/...",
+			"internal/moving/accountfile/nango", "internal/audit/...", "internal/cache", "internal/backup/...", "internal/cli/...", "internal/connect", "internal/connect/exchange", "internal/events/...",
 			"internal/integrationcheck", "internal/mcpgateway", "internal/model/listing", "internal/monitoring/...", "internal/oauth/...",
 			"internal/outgoing", "internal/proxy", "internal/registry/...", "internal/web/...", "internal/connect/scenarios", "internal/fencing/scenarios",
 		},

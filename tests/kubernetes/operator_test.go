@@ -49,11 +49,10 @@ type operator struct {
 	accounts       int // how many there are
 }
 
-// testValues are added to the page's values.yaml.
-const testValues = `minReadySeconds: 0
-config:
-  cluster: {shards: 4}
+// testValues are added to the page's values.yaml, which ends with the section config.
+const testValues = `  cluster: {shards: 4}
   outgoing: {allow: [127.0.0.1]}
+minReadySeconds: 0
 `
 
 // prelude makes kubectl exec use the scripts of the kubelet.

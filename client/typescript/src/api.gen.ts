@@ -362,6 +362,17 @@ export type AuditFault = {
   unread?: boolean
 }
 
+/** The disk space of the audit log on the node where it takes the most. It is up to a minute old, and absent until a node has measured its log after the start. */
+export type AuditLogSize = {
+  node: string
+  /** The estimated size in the node's files. */
+  bytes: number
+  /** The sustained rate at which the log grows. It is absent in the log's first hours, and while the log is turned off. */
+  bytes_per_day?: number
+  /** The size that the log reaches at that rate, with the settings `audit.keep` and `audit.max_size`. */
+  projected_bytes?: number
+}
+
 /** A page of the audit log. The log has one part for each shard, and one for the rest. */
 export type AuditPage = {
   /** The entries, beginning with the newest. */
@@ -378,6 +389,8 @@ export type AuditPage = {
   parts_from_replica: number
   /** The number of parts that could not be read, or not completely in time. Unless it is 0, entries may be missing. */
   parts_unread: number
+  /** The time from which the log is complete. It is absent unless entries of the period have been removed. */
+  complete_since?: string
   /** False if the audit log is turned off on the node that answers. */
   recording: boolean
 }
@@ -1554,6 +1567,7 @@ export type FleetStatus = {
   /** The number of failed token requests in the last hour, by class of failure. The field is absent if there were none, or if the key's scope is limited. */
   refresh_errors?: Record<string, number>
   backups?: BackupSchedule
+  audit_log?: AuditLogSize
   /** The number of shards. The field is absent if the key's scope is limited. */
   shards?: number
   /** The number of shards whose accounts were counted. The field is absent if that number is 0, or if the key's scope is limited. */
@@ -1956,6 +1970,12 @@ export type KeyTrace = {
   actions: Array<TracedAction>
   /** Sentences about what the trace may lack. */
   warnings?: Array<string>
+  /** True if a part of the period could not be read or listed. The warnings say why. Entries that are older than `audit.keep` do not count. */
+  incomplete?: boolean
+  /** The time from which the audit log is complete. It is absent unless entries of the period have been removed. */
+  complete_since?: string
+  /** The percentage of the audit log that has been read. Only the lines of a stream have it, except the last. */
+  progress?: number
 }
 
 /** A connect link. */

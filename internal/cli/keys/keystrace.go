@@ -44,7 +44,10 @@ to the dashboard. The command needs an operator key.
 
 It lists the API keys, webhooks and open links that the key has made or given their secret or URL,
 and then what the audit log has of all these keys. --end deletes the objects of the first list. It
-leaves the traced key itself, so delete or rotate that first.`,
+leaves the traced key itself, so delete or rotate that first.
+
+The command reads the whole period, which can take minutes. If a part of it cannot be read, the
+command shows and ends what it has found, and then fails.`,
 		Flags: func(fs *flag.FlagSet) {
 			flags.NonEmpty(fs, &o.since, "since", "trace only what the key did from this `time` on, or since this long ago: 2026-01-31T08:00:00Z or 7d")
 			fs.BoolVar(&o.filter.Previous, "previous", false, "trace only the values that the key had before its present one")
@@ -71,7 +74,7 @@ func (o *traceFlags) run(ctx context.Context, in *command.Input, api *client.Cli
 		return err
 	}
 	retry.Sleep(ctx, auditDelay)
-	trace, err := api.TraceKey(ctx, id, o.filter)
+	trace, err := o.trace(ctx, in, api)
 	if client.CodeOf(err) == wire.CodeNotFound {
 		return fmt.Errorf("the node may be of a version that cannot trace keys: %w", err)
 	} else if err != nil {
@@ -81,10 +84,22 @@ func (o *traceFlags) run(ctx context.Context, in *command.Input, api *client.Cli
 		return err
 	}
 	in.Warn(trace.Warnings)
-	if err := o.sayWhetherItWorks(ctx, in, api, trace); err != nil || !o.delete {
-		return err
+	err = o.sayWhetherItWorks(ctx, in, api, trace)
+	if err == nil && o.delete {
+		err = o.deleteAll(ctx, in, api, trace.Objects)
 	}
-	return o.deleteAll(ctx, in, api, trace.Objects)
+	if err == nil && trace.Incomplete {
+		return errIncompleteTrace
+	}
+	return err
+}
+
+var errIncompleteTrace = errors.New("the result is incomplete: the key may have done more than the trace shows")
+
+func (o *traceFlags) trace(ctx context.Context, in *command.Input, api *client.Client) (wire.KeyTrace, error) {
+	bar := in.Progress()
+	defer bar.Stop()
+	return api.TraceKeyFully(ctx, in.Arg(), o.filter, func(percent int) { bar.Say("reading the audit log: %d%%", percent) })
 }
 
 func tracedName(o wire.TracedObject) string { return o.Kind + "/" + o.ID }
@@ -186,9 +201,11 @@ func (o *traceFlags) deleteAll(ctx context.Context, in *command.Input, api *clie
 		}
 		fmt.Fprintf(in.Stderr, "Ended %s.\n", output.Plain(tracedName(object)))
 	}
-	after, err := api.TraceKey(ctx, in.Arg(), o.filter)
+	after, err := o.trace(ctx, in, api)
 	if err == nil && len(o.toDelete(after.Objects)) > 0 {
 		err = errors.New("there are further objects now; repeat the command")
+	} else if after.Incomplete {
+		err = errIncompleteTrace
 	}
 	return errors.Join(failed, err)
 }

@@ -39,7 +39,8 @@ func auditExport() command.Command {
 		Name:  "export",
 		Short: "write the audit log, a line of JSON for each entry",
 		Long: `The last line is a signature, with which grantd audit verify FILE checks that nothing was changed
-or cut off.`,
+or cut off. Its field since says from when the file is complete. If the log no longer has the
+beginning of the period, that is later than --since, and the command warns.`,
 		Flags: func(fs *flag.FlagSet) {
 			fs.StringVar(&since, "since", "24h", "begin at this `time`, or this long ago: 2026-01-31T08:00:00Z or 24h")
 			fs.StringVar(&until, "until", "", "end at this `time`, or this long ago (default: now)")
@@ -64,9 +65,14 @@ or cut off.`,
 				filter.Tenant, filter.Account, _ = strings.Cut(account, "/")
 			}
 			bar, w := in.ProgressBelowOutput()
-			defer bar.Stop()
 			bar.Say("reading the audit log")
-			return c.ExportAudit(ctx, filter, w)
+			var end audit.EndWatcher
+			err = c.ExportAudit(ctx, filter, io.MultiWriter(w, &end))
+			bar.Stop()
+			if from := end.End().Since; !filter.Since.IsZero() && from.After(filter.Since) {
+				in.Warn([]string{"The export lacks entries from before " + from.Format(time.RFC3339) + ", because the audit log no longer has them."})
+			}
+			return err
 		},
 	}
 }

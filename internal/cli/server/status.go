@@ -6,16 +6,13 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"time"
 
-	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/flags"
 	"github.com/grantd/grantd/internal/cli/command/localnode"
 	"github.com/grantd/grantd/internal/cli/command/output"
 	"github.com/grantd/grantd/internal/display/statustext"
 	"github.com/grantd/grantd/internal/monitoring/health"
-	"github.com/grantd/grantd/internal/time/retry"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -27,7 +24,7 @@ func StatusCommand() command.Command {
 	return command.Command{
 		Name:  "status",
 		Short: "report problems that need attention, and count the accounts",
-		Long:  "The exit status is 3 if grantd has found a problem, and 0 if it has found none, so a monitoring script can use the command. It is 1 if grantd has found none, but could not check everything. With a key that is limited to a tenant or to some accounts, it reports only the problems that concern them.",
+		Long:  "The exit status is 3 if grantd has found a problem, and 0 if it has found none, so a monitoring script can use the command. With a key that is limited to a tenant or to some accounts, it reports only the problems that concern them.",
 		Flags: func(fs *flag.FlagSet) {
 			fs.BoolVar(&ready, "ready", false, "only check that the node can serve accounts; this needs no key, and is meant for health checks")
 			flags.JSON(fs, &asJSON)
@@ -41,7 +38,7 @@ func StatusCommand() command.Command {
 			if err != nil {
 				return err
 			}
-			st, err := askStatus(ctx, c)
+			st, err := c.Status(ctx)
 			if err != nil {
 				return err
 			}
@@ -59,20 +56,6 @@ func StatusCommand() command.Command {
 			return err
 		},
 	}
-}
-
-// handoverPause is longer than a shard takes to move to another leader.
-const handoverPause = time.Second
-
-// askStatus asks a second time before it accepts an incomplete status without findings. No node reports a shard
-// while it moves, and that must not alarm a monitoring script.
-func askStatus(ctx context.Context, c *client.Client) (wire.Status, error) {
-	st, err := c.Status(ctx)
-	mayPass := err == nil && st.Healthy && !st.More && statustext.Unknown(st) != ""
-	if mayPass && retry.Sleep(ctx, handoverPause) {
-		return c.Status(ctx)
-	}
-	return st, err
 }
 
 // askReady returns an error unless the node is ready.
@@ -98,6 +81,9 @@ func showStatus(in *command.Input, st wire.Status) error {
 			lines = append(lines, fmt.Sprintf("resting: %d of the active accounts of %s", i.Resting, i.ID))
 		}
 	}
+	if st.AuditLog != nil {
+		lines = append(lines, describeAuditLog(st.AuditLog))
+	}
 	for _, s := range st.Suggestions {
 		lines = append(lines, "suggestion: "+s)
 	}
@@ -122,4 +108,12 @@ func showStatus(in *command.Input, st wire.Status) error {
 		t.Row(row[:len(header)]...)
 	}
 	return t.Flush()
+}
+
+func describeAuditLog(log *wire.AuditLogSize) string {
+	text := fmt.Sprintf("audit log: %s on node %s", health.Size(uint64(log.Bytes)), log.Node)
+	if log.BytesPerDay == nil || log.ProjectedBytes == nil {
+		return text
+	}
+	return fmt.Sprintf("%s; at its sustained %s a day, it levels off at %s", text, health.Size(uint64(*log.BytesPerDay)), health.Size(uint64(*log.ProjectedBytes)))
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/grantd/grantd/internal/audit/retention"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/monitoring/apioutage"
 )
@@ -40,6 +41,10 @@ type Report struct {
 	// DiskFree and DiskSize are in bytes. DiskSize is 0 if the disk does not tell.
 	DiskFree uint64 `json:"disk_free"`
 	DiskSize uint64 `json:"disk_size"`
+	// StoreBytes is the size of the store's files, which include the audit log. AuditLog is nil until the node has
+	// measured that log.
+	StoreBytes uint64              `json:"store_bytes,omitempty"`
+	AuditLog   *retention.Forecast `json:"audit_log,omitempty"`
 	// DamagedLogs are the paths of the write-ahead logs that have lost acknowledged writes.
 	DamagedLogs []string `json:"damaged_logs,omitempty"`
 	// Certificates has the end of each certificate by its setting, such as "http.tls".

@@ -1,12 +1,14 @@
 package metrics
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/grantd/grantd/actors"
 	"github.com/grantd/grantd/internal/audit"
+	"github.com/grantd/grantd/internal/audit/retention"
 	"github.com/grantd/grantd/internal/backup/schedule"
 	"github.com/grantd/grantd/internal/events/feed"
 	"github.com/grantd/grantd/internal/events/webhook"
@@ -149,11 +151,14 @@ func Webhooks(d *webhook.Dispatcher) Figures {
 }
 
 // Audit returns the figures of the audit log, as metrics.
-func Audit(stats func() audit.Stats) Figures {
+func Audit(stats func() audit.Stats, forecast func() *retention.Forecast) Figures {
 	var f Figures
+	size := func() *retention.Forecast { return cmp.Or(forecast(), &retention.Forecast{}) }
 	f.add(prometheus.CounterValue, "audit_entries_total", "Entries that this node has written into the audit log.", func() float64 { return float64(stats().Written) })
 	f.add(prometheus.GaugeValue, "audit_waiting", "Entries that are waiting to be written to the audit log.", func() float64 { return float64(stats().Pending) })
 	f.add(prometheus.CounterValue, "audit_lost_total", "Audit log entries that were lost because too many were waiting to be written.", func() float64 { return float64(stats().Lost) })
+	f.add(prometheus.GaugeValue, "audit_bytes", "Estimated disk space of the audit log on this node, or 0 until the node has measured it.", func() float64 { return float64(size().Bytes) })
+	f.add(prometheus.GaugeValue, "audit_projected_bytes", "Disk space that the audit log reaches on this node at its sustained rate, or 0 while that rate is not known.", func() float64 { return float64(size().ProjectedBytes) })
 	return f
 }
 

@@ -62,6 +62,9 @@ func (b auditBody) Caller(id string) shownName {
 // Deed says what an entry's request did.
 func (auditBody) Deed(e wire.AuditEntry) string { return deedOf(e.Request) }
 
+// ByNode reports whether a node has made an entry without a request.
+func (auditBody) ByNode(e wire.AuditEntry) bool { return e.Request == wire.AuditEarlyRemoval }
+
 // Object names what an entry concerns besides an account.
 func (b auditBody) Object(e wire.AuditEntry) string {
 	if k, ok := b.callers[e.ID]; ok && strings.Contains(e.Request, " /v1/keys") {

@@ -89,6 +89,9 @@ func deedOf(request string) string {
 	if text, ok := deeds[request]; ok {
 		return text
 	}
+	if request == wire.AuditEarlyRemoval {
+		return "Reached audit.max_size, and removed the entries before"
+	}
 	switch wire.AuditAction(request) {
 	case wire.ActionToken:
 		return "Took a token through a gateway"

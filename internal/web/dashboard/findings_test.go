@@ -91,6 +91,7 @@ func TestEveryFindingHasATitleACauseAndAButton(t *testing.T) {
 		{cluster("late"), "Refreshes are late", "The text.", "Show the nodes"},
 		{cluster("disk"), "A disk is nearly full", "The text.", "Show the nodes"},
 		{cluster("certificate"), "A certificate must be replaced", "The text.", "Show the nodes"},
+		{cluster("audit_log_size"), "The audit log outgrows a disk", "The text.", "Show the nodes"},
 		{cluster("erasure"), "Erased data stays in files", "The text.", "Show the nodes"},
 		{cluster("outgoing_proxy"), "The outgoing proxy fails", "The text.", "Show the nodes"},
 		{cluster("kek"), "A node would not survive a restart", "The text.", "Show the nodes"},

@@ -23,12 +23,13 @@ type Audit interface {
 	// They do not block.
 	Took(audit.Entry)
 	Record(audit.Entry)
-	// Entries calls fn with the entries from since to until, in order, until fn fails.
-	Entries(ctx context.Context, since, until time.Time, needs audit.Needs, fn func(audit.Entry) error) error
+	// Entries calls fn with the entries from since to until, in order, until fn fails. It returns the time from
+	// which the log is complete.
+	Entries(ctx context.Context, since, until time.Time, needs audit.Needs, fn func(audit.Entry) error) (time.Time, error)
 	// Find returns the newest entries that match, and says which parts of the log it could not read.
 	Find(context.Context, audit.Search) audit.Found
-	// Recording reports whether this node records entries.
-	Recording() bool
+	// Keep returns how long entries are kept, or 0 if this node records none.
+	Keep() time.Duration
 	// Verify checks every copy of the log.
 	Verify(ctx context.Context) (records int, faults []audit.Fault, err error)
 	// Key returns the key that signs exports.
@@ -112,7 +113,7 @@ func (a *api) exportAudit(req *request) error {
 	req.Header().Set("Content-Type", "application/x-ndjson")
 	req.Header()["Cache-Control"] = valueNoStore
 	out := audit.NewExport(&slowAnswer{ResponseWriter: req, c: c}, since, until)
-	err = a.Audit.Entries(req.r.Context(), since, until, auditNeeds(values), func(e audit.Entry) error {
+	completeSince, err := a.Audit.Entries(req.r.Context(), since, until, auditNeeds(values), func(e audit.Entry) error {
 		if !matches(&e) {
 			return nil
 		}
@@ -121,6 +122,7 @@ func (a *api) exportAudit(req *request) error {
 	if err != nil {
 		return cmp.Or(req.r.Context().Err(), err) // A caller who has left is no fault of the node.
 	}
+	out.CompleteOnlySince(completeSince)
 	return out.Close(signs)
 }
 

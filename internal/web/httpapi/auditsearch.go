@@ -46,7 +46,10 @@ func (a *api) searchAudit(req *request) error {
 	found := req.findInAudit(search)
 	out := wire.AuditPage{
 		Entries: make([]wire.AuditEntry, len(found.Entries)), Callers: callers.list(), MoreCallers: callers.more,
-		Nodes: listOf(found.Nodes), FromReplica: len(found.FromReplica), Unread: len(found.Unread), Recording: a.Audit.Recording(),
+		Nodes: listOf(found.Nodes), FromReplica: len(found.FromReplica), Unread: len(found.Unread), Recording: a.Audit.Keep() > 0,
+	}
+	if found.CompleteSince.After(search.Since) {
+		out.CompleteSince = wire.At(found.CompleteSince)
 	}
 	for i, e := range found.Entries {
 		out.Entries[i] = wire.AuditEntry(e)

@@ -32,6 +32,7 @@ func (a *api) status(req *request) error {
 	if b := facts.Backups(); b != nil && req.key.Can(wire.PermAdmin) {
 		st.Backups = &wire.BackupSchedule{Address: b.Address, EverySeconds: int64(b.Every.Seconds()), Keep: b.Keep, LastAt: wire.At(b.Last)}
 	}
+	st.AuditLog = auditLogSize(facts.LargestAuditLog())
 	if req.key.Can(wire.PermAdmin) {
 		st.Suggestions = facts.Suggestions(func(id string) (couldGain, knowsIdleLimit bool) {
 			in, ok := a.Registry.Integrations.Integration(id)
@@ -51,6 +52,17 @@ func (a *api) status(req *request) error {
 func lacksReports(facts *health.Facts, silent []string) bool {
 	counted, _ := health.Counted(facts.Reports)
 	return len(silent) > 0 || counted < facts.Shards
+}
+
+func auditLogSize(r *health.Report) *wire.AuditLogSize {
+	if r == nil {
+		return nil
+	}
+	size := &wire.AuditLogSize{Node: r.Node, Bytes: int64(r.AuditLog.Bytes)}
+	if r.AuditLog.RateKnown {
+		size.BytesPerDay, size.ProjectedBytes = new(int64(r.AuditLog.BytesPerDay)), new(int64(r.AuditLog.ProjectedBytes))
+	}
+	return size
 }
 
 // manages reports whether the key may see a webhook.

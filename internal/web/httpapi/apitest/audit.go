@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -23,6 +24,7 @@ type fakeAudit struct {
 	Faults   []audit.Fault
 
 	FromReplica, Unread []uint16
+	CompleteSince       time.Time
 	// FindTakes is how long a search stays at 40 per cent.
 	FindTakes time.Duration
 }
@@ -35,21 +37,21 @@ func (f *fakeAudit) Record(e audit.Entry) {
 	f.Recorded = append(f.Recorded, e)
 }
 
-func (f *fakeAudit) Entries(_ context.Context, since, until time.Time, _ audit.Needs, fn func(audit.Entry) error) error {
+func (f *fakeAudit) Entries(_ context.Context, since, until time.Time, _ audit.Needs, fn func(audit.Entry) error) (time.Time, error) {
 	for _, e := range f.Recorded {
 		if e.At.Before(since) || !e.At.Before(until) {
 			continue
 		}
 		if err := fn(e); err != nil {
-			return err
+			return time.Time{}, err
 		}
 	}
-	return nil
+	return f.CompleteSince, nil
 }
 
 // Find returns one page, which the node n1 has read.
 func (f *fakeAudit) Find(ctx context.Context, s audit.Search) audit.Found {
-	found := audit.Found{Nodes: []string{"n1"}, FromReplica: f.FromReplica, Unread: f.Unread}
+	found := audit.Found{Nodes: []string{"n1"}, FromReplica: f.FromReplica, Unread: f.Unread, CompleteSince: f.CompleteSince}
 	if s.Progress != nil {
 		s.Progress(40)
 	}
@@ -58,19 +60,20 @@ func (f *fakeAudit) Find(ctx context.Context, s audit.Search) audit.Found {
 	case <-ctx.Done():
 		return audit.Found{Unread: []uint16{0}}
 	}
-	_ = f.Entries(ctx, s.Since, s.Until, nil, func(e audit.Entry) error {
+	_, _ = f.Entries(ctx, s.Since, s.Until, nil, func(e audit.Entry) error {
 		if s.Match(&e) {
-			found.Entries = append([]audit.Entry{e}, found.Entries...)
+			found.Entries = append(found.Entries, e)
 			if s.Each != nil {
 				s.Each(&e)
 			}
 		}
 		return nil
 	})
+	slices.Reverse(found.Entries)
 	return found
 }
 
-func (f *fakeAudit) Recording() bool { return true }
+func (f *fakeAudit) Keep() time.Duration { return 30 * 24 * time.Hour }
 
 func (f *fakeAudit) Verify(context.Context) (int, []audit.Fault, error) { return 7, f.Faults, nil }
 func (f *fakeAudit) Key(context.Context) (signature.Key, error)         { return f.key, nil }

@@ -1,0 +1,77 @@
+package node
+
+import (
+	"context"
+	"time"
+
+	"github.com/grantd/grantd/cluster/consensus"
+	"github.com/grantd/grantd/internal/audit"
+	"github.com/grantd/grantd/internal/audit/retention"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/time/retry"
+	"github.com/grantd/grantd/wire"
+)
+
+// The audit log is measured and pruned right after the start, when a full disk may wait for that, and then less often.
+const firstRetentionPause, retentionPause = time.Second, time.Minute
+
+// startAuditRetention measures the audit log and removes its old records, until ctx ends.
+func (core *Core) startAuditRetention(ctx context.Context) {
+	pruner := &retention.Pruner{Policy: core.auditPolicy, Log: &core.auditLog, Meter: &core.auditMeter, Announce: core.announceEarlyRemoval}
+	core.auditMeter.Pace = core.Actors.Pacer().Do
+	repeat := func(failure string, work func() error) {
+		failing := false
+		for pause := firstRetentionPause; retry.Sleep(ctx, pause); pause = min(2*pause, retentionPause) {
+			err := work()
+			if err != nil && !failing && ctx.Err() == nil {
+				core.log.Warn(failure, "err", err)
+			}
+			failing = err != nil
+		}
+	}
+	core.background.Go(func() {
+		repeat("the size of the audit log could not be measured", func() error { return core.auditMeter.Measure(ctx, core.auditReplicas()) })
+	})
+	core.background.Go(func() {
+		repeat("old records of the audit log were not removed", func() error { return pruner.Prune(ctx, core.ledAuditLogs()) })
+	})
+}
+
+func (core *Core) auditReplicas() (all []retention.Replica) {
+	for _, g := range core.host.Groups() {
+		all = append(all, g.State())
+	}
+	return all
+}
+
+func (core *Core) ledAuditLogs() (all []audit.Store) {
+	for _, g := range core.host.Groups() {
+		if _, leads := g.IsLeader(); leads {
+			all = append(all, auditStore{g.State(), g})
+		}
+	}
+	return all
+}
+
+// announceEarlyRemoval returns when the entry is stored, which the recorder does not wait for. The parcel has a sender
+// of its own, because a log ignores a parcel whose number is not above the last one of its sender.
+func (core *Core) announceEarlyRemoval(ctx context.Context, cutoff time.Time) error {
+	ctx, cancel := context.WithTimeout(ctx, auditWait)
+	defer cancel()
+	entry := audit.Entry{At: time.Now().UTC(), Request: wire.AuditEarlyRemoval, ID: cutoff.Format(time.RFC3339), Node: core.name}
+	parcel := audit.Parcel{Node: core.name + "/retention", Boot: model.NewID(), Number: 1, Entries: []audit.Entry{entry}}
+	if err := core.appendAudit(ctx, consensus.MetaGroup, parcel); err != nil {
+		return err
+	}
+	core.log.Info("the audit log has reached audit.max_size, so its oldest entries are removed early", "before", cutoff)
+	return nil
+}
+
+// auditForecast returns the size of this node's copies of the audit log, or nil if they have not been measured yet.
+func (core *Core) auditForecast() *retention.Forecast {
+	usage, measured := core.auditMeter.Usage()
+	if !measured {
+		return nil
+	}
+	return new(core.auditPolicy.Forecast(usage, time.Now()))
+}

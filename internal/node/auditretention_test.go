@@ -1,0 +1,96 @@
+package node_test
+
+import (
+	"bytes"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/audit"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/node"
+	"github.com/grantd/grantd/internal/node/nodetest"
+	"github.com/grantd/grantd/wire"
+)
+
+// TestSizeLimitOfTheAuditLog runs three nodes for a moment on each of twelve days. On the tenth, a leaked key reads a
+// token, and on the last it floods the log. Then the operator sets a limit that is too small even for a week.
+func TestSizeLimitOfTheAuditLog(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		const day, days = 24 * time.Hour, 12
+		var limit uint64
+		c := nodetest.Start(t, nodetest.Options{Shards: 2, Configure: func(cfg *node.CoreConfig) { cfg.MaxAuditBytes = limit }})
+		names, began := c.Names(), time.Now()
+		read := func(key string, times int) {
+			recorder := c.Core("n1").Audit
+			for range times {
+				recorder.Record(audit.Entry{At: time.Now(), Request: "GET /v1/accounts/{tenant}/{account}/token", Tenant: "acme", Account: model.NewID(), Key: key})
+			}
+			c.Await(time.Minute, "the entries to be stored", func() bool { return recorder.Stats().Pending == 0 })
+		}
+		restartAfter := func(pause time.Duration) {
+			for _, name := range names {
+				c.Kill(name)
+			}
+			time.Sleep(pause)
+			c.Start(names...)
+			c.Balance()
+		}
+		status := func() (size wire.AuditLogSize) {
+			time.Sleep(20 * time.Second)
+			st, err := c.Admin.Status(t.Context())
+			c.Must(err)
+			return *st.AuditLog
+		}
+		for d := range days {
+			read("worker", 100)
+			if d == days-7 {
+				read("leaked", 1)
+			}
+			restartAfter(day - time.Hour/2)
+		}
+		before := status()
+		read("leaked", 3000)
+		after := status()
+		if after.Bytes < 2*before.Bytes || *before.BytesPerDay == 0 || *after.ProjectedBytes != *before.ProjectedBytes || *after.ProjectedBytes != 30**after.BytesPerDay {
+			t.Errorf("a burst has changed %d bytes and a projection of %d into %d and %d", before.Bytes, *before.ProjectedBytes, after.Bytes, *after.ProjectedBytes)
+		}
+		trace := func(key string, since time.Time) wire.KeyTrace {
+			trace, err := c.API("n2", nodetest.AdminKey).TraceKeyFully(t.Context(), key, client.TraceFilter{Since: since}, nil)
+			c.Must(err)
+			return trace
+		}
+		if all := trace("worker", began); len(all.Actions) != days*100 || all.Incomplete || !all.CompleteSince.IsZero() {
+			t.Errorf("without a limit, %d reads are left: %q", len(all.Actions), all.Warnings)
+		}
+
+		limit = 1
+		restartAfter(0)
+		if pruned := status(); pruned.Bytes >= after.Bytes {
+			t.Errorf("the log had %d bytes, and has %d", after.Bytes, pruned.Bytes)
+		}
+		if week := trace("leaked", time.Now().Add(-7*day)); len(week.Actions) != 3001 || week.Incomplete || len(week.Warnings) > 0 {
+			t.Errorf("the last week has %d reads of the leaked key: %q", len(week.Actions), week.Warnings)
+		}
+		all := trace("worker", began)
+		completeSince := all.CompleteSince.Time
+		if len(all.Actions) > 8*100 || !all.Incomplete || time.Since(completeSince) < 7*day || all.Actions[0].FirstAt.Before(completeSince) {
+			t.Errorf("%d reads are left since %v: %q", len(all.Actions), completeSince, all.Warnings)
+		}
+		changes := client.AuditFilter{Since: began, Action: wire.ActionChange}
+		page, err := c.Admin.SearchAudit(t.Context(), client.AuditSearch{AuditFilter: changes})
+		if err != nil || len(page.Entries) == 0 || page.Entries[0].Request != wire.AuditEarlyRemoval || !page.CompleteSince.Equal(completeSince) {
+			t.Errorf("a search finds %+v: %v", page, err)
+		}
+		var file bytes.Buffer
+		c.Must(c.Admin.ExportAudit(t.Context(), changes, &file))
+		if end, err := audit.CheckExport(&file); err != nil || end.Since.Sub(completeSince).Abs() > time.Millisecond {
+			t.Errorf("an export begins at %v: %v", end.Since, err)
+		}
+		if v, err := c.Admin.VerifyAudit(t.Context()); err != nil || len(v.Faults) > 0 {
+			t.Errorf("the copies have the faults %+v: %v", v.Faults, err)
+		}
+	})
+}
