@@ -1,8 +1,10 @@
 package storage
 
 import (
+	"bytes"
 	"encoding/binary"
 	"fmt"
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -94,6 +96,14 @@ func standingKey(webhook string) []byte {
 func webhookPrefix(sub byte, webhook string) []byte {
 	b := make([]byte, 0, 3+len(webhook)+64)
 	return append(append(append(b, tagWebhook, sub), webhook...), separator)
+}
+
+// HasOnlyDeliveries reports whether a range has no other keys than those of deliveries and their indexes.
+func (r KeyRange) HasOnlyDeliveries() bool {
+	return slices.ContainsFunc([]byte{subOpen, subDelivered, subQueue, subDue}, func(sub byte) bool {
+		prefix := []byte{tagWebhook, sub}
+		return bytes.HasPrefix(r.Lo, prefix) && bytes.HasPrefix(r.Hi, prefix)
+	})
 }
 
 // subOf is the kind of key that a delivery of a state has.

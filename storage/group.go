@@ -10,6 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/grantd/grantd/internal/scancount"
 	"github.com/grantd/grantd/storage/storagepb"
 )
 
@@ -168,7 +169,10 @@ func (g *Group) Scan(lo, hi []byte, fn func(key, value []byte, rev uint64) (more
 	if err != nil {
 		return err
 	}
+	visited := 0
+	defer func() { scancount.Add(visited) }()
 	for ok := it.First(); ok; ok = it.Next() {
+		visited++
 		more, err := visit(it, fn)
 		if err != nil {
 			return errors.Join(g.db.failer.read(err), it.Close())

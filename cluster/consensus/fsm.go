@@ -26,6 +26,9 @@ type fsm struct {
 	trim    func(last *raft.Log)
 	reopen  func()      // see Host.reopen
 	leases  *leaseHooks // nil if the group has no read leases
+
+	// unreported is set while the state may show writes that changed has not been told, and is closed afterwards.
+	unreported atomic.Pointer[chan struct{}]
 }
 
 var _ raft.BatchingFSM = (*fsm)(nil)
@@ -49,6 +52,7 @@ func (f *fsm) ApplyBatch(entries []*raft.Log) []any {
 			commands[i].Conf = e.Data
 		}
 	}
+	reported := f.beginChange()
 	results, err := f.state.Apply(commands)
 	if err != nil {
 		// Other replicas have applied these entries, so this state is wrong and
@@ -56,6 +60,7 @@ func (f *fsm) ApplyBatch(entries []*raft.Log) []any {
 		f.db.Fatal(fmt.Sprintf("group %d could not apply entries from %d: %v", f.state.ID(), entries[0].Index, err))
 	}
 	f.tell(commands, results)
+	reported()
 	if slices.ContainsFunc(commands, func(c storage.Command) bool { return c.Conf != nil }) {
 		f.members.notify()
 	}
@@ -67,7 +72,21 @@ func (f *fsm) ApplyBatch(entries []*raft.Log) []any {
 	return make([]any, len(entries))
 }
 
-// tell reports the keys that the entries have written.
+// beginChange makes [KV.AwaitChanges] wait until reported is called.
+func (f *fsm) beginChange() (reported func()) {
+	if f.state.ID() != MetaGroup {
+		return func() {}
+	}
+	done := make(chan struct{})
+	f.unreported.Store(&done)
+	return func() {
+		f.unreported.Store(nil)
+		close(done)
+	}
+}
+
+// tell reports the keys that the entries have written. It leaves out the deliveries that go with a deleted webhook:
+// no listener follows those, and all would have to read their records again.
 func (f *fsm) tell(commands []storage.Command, results []storage.Result) {
 	changed := f.changed.Load()
 	if changed == nil {
@@ -82,7 +101,7 @@ func (f *fsm) tell(commands []storage.Command, results []storage.Result) {
 		if err != nil { // impossible: it was applied
 			f.db.Fatal(fmt.Sprintf("group %d applied entry %d but cannot read it: %v", f.state.ID(), c.Index, err))
 		}
-		if len(b.DeleteRanges) > 0 {
+		if slices.ContainsFunc(b.DeleteRanges, func(r storage.KeyRange) bool { return !r.HasOnlyDeliveries() }) {
 			(*changed)(nil)
 			return
 		}
@@ -93,7 +112,7 @@ func (f *fsm) tell(commands []storage.Command, results []storage.Result) {
 	}
 }
 
-// appendKeys appends the keys that a batch without delete ranges writes. For an append
+// appendKeys appends the keys that a batch writes, apart from its delete ranges. For an append
 // it is the list's own key.
 func appendKeys(keys [][]byte, b storage.Batch) [][]byte {
 	keys = append(keys, b.Deletes...)
@@ -118,15 +137,17 @@ var errOpenedAnew = errors.New("the state ends before the old log did, so the gr
 func (f *fsm) Restore(in io.ReadCloser) error {
 	f.snaps.seal(true)
 	f.leases.beforeRestore()
+	reported := f.beginChange()
 	follows, err := f.takeIn(in)
 	if err != nil || follows {
 		f.snaps.seal(false)
 	}
+	if changed := f.changed.Load(); changed != nil { // A failure may have come after the import.
+		(*changed)(nil)
+	}
+	reported()
 	if err != nil {
 		return fmt.Errorf("import into group %d: %w", f.state.ID(), err)
-	}
-	if changed := f.changed.Load(); changed != nil {
-		(*changed)(nil)
 	}
 	f.members.notify()
 	f.grown.notify()

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/storage"
@@ -161,4 +162,26 @@ func (kv *KV) OnChange(fn func(keys []string)) {
 		fn(names)
 	}
 	kv.h.metaChanged.Store(&onApply)
+}
+
+// reportWait bounds [KV.AwaitChanges]. Only a snapshot or a stalled disk takes so long.
+const reportWait = 2 * time.Second
+
+// AwaitChanges returns when the function of [KV.OnChange] has been called for every write that a read could show
+// before. That function must not call it. The error is model.ErrNotOwner if the group is not open, or takes too long.
+func (kv *KV) AwaitChanges() error {
+	g, err := kv.h.open(MetaGroup)
+	if err != nil {
+		return err
+	}
+	reported := g.fsm.unreported.Load()
+	if reported == nil {
+		return nil
+	}
+	select {
+	case <-*reported:
+		return nil
+	case <-time.After(reportWait):
+		return fmt.Errorf("%w: this node is still updating its copy of group %d", model.ErrNotOwner, MetaGroup)
+	}
 }

@@ -5,10 +5,14 @@ import (
 	"errors"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/grantd/grantd/internal/events/delivery"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/storage"
 )
@@ -135,6 +139,45 @@ func TestWriterIsAnsweredAfterCachesHeardOfTheKeys(t *testing.T) {
 	if _, err := n.host.Group(MetaGroup).Propose(ctx, wide); err != nil || last() != nil {
 		t.Errorf("a deletion of many keys must be told as nil (%v)", err)
 	}
+	purge, err := storage.EncodeStep(delivery.Step{Purge: []string{"acme/hook"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := n.host.Group(MetaGroup).Propose(ctx, purge); err != nil || last() == nil {
+		t.Errorf("the deletion of a webhook's deliveries makes caches read everything again (%v)", err)
+	}
+}
+
+// A follower's write returns as soon as Get shows it, which can be before the listeners have heard of it.
+func TestAwaitChangesWaitsForTheListeners(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNode(t, vfs.NewMem(), config("n1", 1))
+		defer n.stop()
+		n.lead()
+		kv := n.host.KV()
+		isVisible := make(chan struct{})
+		var hasHeard atomic.Bool
+		kv.OnChange(func(keys []string) {
+			if slices.Contains(keys, "k") {
+				close(isVisible)
+				time.Sleep(reportWait * 3 / 2)
+				hasHeard.Store(true)
+			}
+		})
+		var writer sync.WaitGroup
+		defer writer.Wait()
+		writer.Go(func() { _, _ = kv.Put(t.Context(), "k", 0, nil) }) // Get checks the result.
+		<-isVisible
+		if _, _, err := kv.Get("k"); err != nil {
+			t.Fatal(err)
+		}
+		if err := kv.AwaitChanges(); !errors.Is(err, model.ErrNotOwner) {
+			t.Errorf("while a listener takes too long: %v", err)
+		}
+		if err := kv.AwaitChanges(); err != nil || !hasHeard.Load() {
+			t.Errorf("it returns before the listener: %v", err)
+		}
+	})
 }
 
 func TestPrefixEnd(t *testing.T) {

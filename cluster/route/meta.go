@@ -17,6 +17,7 @@ type MetaStore interface {
 	Get(key string) (value []byte, rev uint64, err error)
 	Scan(prefix string, fn func(key string, value []byte, rev uint64) error) error
 	OnChange(fn func(keys []string))
+	AwaitChanges() error
 }
 
 // MetaPeers writes to the meta group at other nodes: see rpc.Peers.

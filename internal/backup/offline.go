@@ -107,3 +107,8 @@ func (s *Offline) Delete(_ context.Context, key string, expect uint64) error {
 
 // OnChange implements registry.KV. Nothing else changes the group.
 func (s *Offline) OnChange(func([]string)) {}
+
+// AwaitChanges implements registry.KV. It fails, because an index would not learn of writes.
+func (s *Offline) AwaitChanges() error {
+	return errors.New("a store that no node runs reports no changes")
+}

@@ -6,6 +6,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"unsafe"
+
+	"github.com/grantd/grantd/internal/scancount"
 )
 
 // Cache maps keys to values within a [Budget]. It is safe for concurrent use, and no method waits for I/O.
@@ -132,6 +134,7 @@ func (c *Cache[K, V]) Delete(key K) {
 func (c *Cache[K, V]) DeleteFunc(matches func(K) bool) {
 	c.budget.mu.Lock()
 	defer c.budget.mu.Unlock()
+	scancount.Add(len(c.entries))
 	for at := len(c.entries); at > 0; at-- {
 		if matches(c.entries[at-1].key) {
 			c.remove(at - 1)

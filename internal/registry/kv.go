@@ -30,4 +30,7 @@ type KV interface {
 	// OnChange registers fn. After a write on any node, fn is called with the written keys,
 	// once Get shows them; nil: any key may have changed. fn does not block.
 	OnChange(fn func(keys []string))
+	// AwaitChanges returns when the functions of OnChange have been called for every write that Get or Scan
+	// could show before. Those functions must not call it.
+	AwaitChanges() error
 }

@@ -56,6 +56,7 @@ var wholeNode = []string{ours("internal/node")}
 var importRules = []importRule{
 	{folder: "internal/input/clean", ours: []string{}, never: []string{"net/http"}},
 	{folder: "internal/panics", ours: []string{}},
+	{folder: "internal/scancount", ours: []string{}},
 	{folder: "wire", ours: []string{"internal/panics", "internal/input/clean"}},
 	{folder: "internal/model", ours: []string{}},
 	{folder: "internal/model/modeltest", ours: []string{"internal/model"}},
@@ -101,7 +102,7 @@ var importRules = []importRule{
 	{folder: "internal/integration/renewal", ours: []string{"internal/model", "internal/time/instant"}, never: []string{"net/http"}},
 	{folder: "internal/integration", ours: []string{"internal/integration/renewal", "wire", "internal/model", "internal/time/instant", "internal/model/jsonrecord", "internal/model/feature", "internal/catalog"}, never: []string{"net/http"}},
 	{folder: "internal/profile", ours: []string{"wire", "internal/model", "internal/catalog", "internal/integration"}, never: []string{"net/http"}},
-	{folder: "internal/cache", ours: []string{"internal/time/retry"}},
+	{folder: "internal/cache", ours: []string{"internal/scancount", "internal/time/retry"}},
 	{folder: "envelope", never: []string{"net/http", "net"}},
 	{folder: "envelope/kms", ours: []string{"envelope", "internal/outgoing", "internal/input/textfile"}},
 	{folder: "internal/audit/actions", ours: []string{"wire"}},
@@ -125,7 +126,8 @@ var importRules = []importRule{
 	{folder: "cluster/rpc", ours: []string{"internal/model", "internal/refreshqueue", "internal/input/clean", "internal/telemetry/loglimit", "internal/telemetry/tracing", "wire", "internal/registry/access", "internal/profile"}, never: []string{pebble, raft, memberlist}},
 	{folder: "cluster/route", ours: []string{"internal/model", "internal/refreshqueue", "internal/time/retry", "wire", "cluster/rpc"}, never: []string{pebble, raft, memberlist}},
 	{folder: "cluster/member", ours: []string{"internal/model", "storage", "cluster"}, never: []string{ours("envelope"), ours("internal/oauth"), ours("internal/events/webhook")}},
-	{folder: "internal/registry", ours: []string{"wire", "internal/model", "internal/time/retry"}, never: registryNever},
+	{folder: "internal/registry/index", ours: []string{"internal/model", "internal/scancount"}, never: registryNever},
+	{folder: "internal/registry", ours: []string{"internal/scancount", "internal/registry/index", "wire", "internal/model", "internal/time/retry"}, never: registryNever},
 	// The features of the registry. The cache above imports none of them.
 	{folder: "internal/registry/withdrawn", never: registryNever},
 	{folder: "internal/registry/signouts", never: registryNever},
@@ -153,7 +155,7 @@ var importRules = []importRule{
 	{folder: "internal/oauth/mcp", ours: []string{"internal/model", "internal/time/retry", "internal/catalog", "internal/oauth", "internal/integration", "internal/registry"}, never: []string{pebble, raft, memberlist}},
 	{folder: "internal/oauth/grants", ours: []string{"internal/profile", "internal/model", "internal/catalog", "internal/apiauth", "internal/oauth", "internal/integration", "internal/registry"}, never: []string{pebble, raft, memberlist}},
 	{folder: "internal/integrationcheck", ours: []string{"wire", "internal/model", "internal/verdict", "internal/catalog", "internal/oauth", "internal/integration", "internal/registry"}, never: []string{pebble, raft, memberlist}},
-	{folder: "internal/connect/records", ours: []string{"internal/model", "internal/time"}, never: []string{"net/http"}},
+	{folder: "internal/connect/records", ours: []string{"internal/registry/index", "internal/model", "internal/time"}, never: []string{"net/http"}},
 	{folder: "internal/connect/intake", ours: []string{"actors/schedule", "internal/model/feature", "internal/model", "internal/time", "internal/catalog", "internal/integration", "internal/profile", "internal/registry", "internal/connect/records"}, never: []string{"net/http"}},
 	{folder: "internal/connect", ours: []string{"internal/connect/records", "internal/connect/intake", "internal/model/feature", "internal/model", "internal/time/retry", "internal/time/clock", "internal/catalog", "internal/integration", "internal/profile", "internal/registry"}, never: []string{"net/http"}},
 	{folder: "internal/connect/install", ours: []string{"internal/model/feature", "internal/model", "internal/time/retry", "internal/time/clock", "internal/catalog", "internal/integration", "internal/profile", "internal/registry", "internal/connect"}, never: []string{"net/http"}},
@@ -183,7 +185,7 @@ var importRules = []importRule{
 	{folder: "internal/cli/localproxy", ours: []string{"internal/panics", "internal/web/duplex", "internal/web/linger", "internal/input/baseurl", "wire", "internal/proxy/githttp", "client"}},
 	{folder: "internal/web/connectpage", ours: []string{"internal/model", "internal/integration", "internal/registry", "internal/connect", "internal/connect/install"}},
 	{folder: "internal/web/signin", ours: []string{"wire", "internal/outgoing", "internal/model", "internal/registry/access"}},
-	{folder: "internal/web/dashboard", ours: []string{"internal/panics", "internal/web/signin", "wire", "internal/display/waittext", "internal/display/statustext", "internal/display/profiletext", "internal/display/connectiontext", "internal/display/providersearch", "internal/time/retry", "internal/model", "internal/monitoring/health", "internal/registry/access", "internal/input/clean", "internal/input/textfile", "client"}},
+	{folder: "internal/web/dashboard", ours: []string{"internal/registry/index", "internal/panics", "internal/web/signin", "wire", "internal/display/waittext", "internal/display/statustext", "internal/display/profiletext", "internal/display/connectiontext", "internal/display/providersearch", "internal/time/retry", "internal/model", "internal/monitoring/health", "internal/registry/access", "internal/input/clean", "internal/input/textfile", "client"}},
 	{folder: "internal/web/httpapi", never: []string{ours("storage"), raft, tink}},
 	{folder: "internal/web/httpapi/apitest"},
 	{folder: "internal/config", ours: []string{"internal/model", "internal/outgoing", "internal/input/clean", "internal/input/nearest", "internal/time/duration", "internal/input/textfile"}},
@@ -330,7 +332,7 @@ func checkImports(all map[string]pkg, p pkg) []string {
 			continue
 		}
 		switch to, _ := ruleOf(q.folder()); {
-		case r.folder == "internal/registry" && within(q.folder(), r.folder) && to != at:
+		case r.folder == "internal/registry" && within(q.folder(), r.folder) && to != at && !slices.Contains(r.ours, q.folder()):
 			problems = append(problems, "it imports "+q.folder()+", but the cache must know no feature")
 		case within(q.folder(), r.folder):
 		case r.ours != nil && !slices.ContainsFunc(r.ours, func(f string) bool { return within(q.folder(), f) }):

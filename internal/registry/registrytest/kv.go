@@ -134,6 +134,9 @@ func (kv *KV) OnChange(fn func([]string)) {
 	kv.changed = append(kv.changed, fn)
 }
 
+// AwaitChanges implements registry.KV. A write reports its change before it returns.
+func (kv *KV) AwaitChanges() error { return nil }
+
 // Notify reports that keys were written. nil means that any key may have been.
 func (kv *KV) Notify(keys []string) {
 	kv.mu.Lock()
