@@ -30,11 +30,8 @@ func (g *group) makeRoom(ctx context.Context, wanting []*delivery.Endpoint, n in
 // of a tenant's bytes is for pending deliveries: if they use more, the oldest are parked. If
 // all open deliveries use more than the whole, the oldest parked ones are dropped.
 func (g *group) limitTenants(ctx context.Context) error {
-	most, total := g.d.policy.MaxBytes, int64(0)
-	for _, s := range g.standings {
-		total += s.Bytes
-	}
-	if total <= most/2 {
+	most := g.d.policy.MaxBytes
+	if g.bytes <= most/2 {
 		return nil // the usual case: no tenant can have more than all together
 	}
 	all := make(map[string][]string)
@@ -77,9 +74,9 @@ func (g *group) sum(webhooks []string, bytes func(*delivery.Standing) int64) (n 
 // room returns how many more bytes may be pending for the owner of an end point.
 func (g *group) room(webhook string) int64 {
 	room := g.d.policy.MaxBytes / 2
-	for other, s := range g.standings {
+	for other := range g.backlog {
 		if ownerOf(other) == ownerOf(webhook) {
-			room -= pendingBytes(s)
+			room -= pendingBytes(g.standings[other])
 		}
 	}
 	return room

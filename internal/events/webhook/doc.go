@@ -23,7 +23,7 @@
 //
 //   - reconcile.go compares the group's end points with the registry.
 //   - bounds.go ends the oldest deliveries if too many are open.
-//   - intake.go makes deliveries from events.
+//   - intake.go makes deliveries from events, for the end points that subscribers.go finds.
 //   - launch.go sends what is due, with send.go and sign.go.
 //   - settle.go stores the results, as decide.go decides.
 //   - replay.go repeats deliveries.

@@ -27,8 +27,9 @@ type group struct {
 	wake    chan struct{} // capacity 1: there may be a permit again
 	flights sync.WaitGroup
 
-	open, parked atomic.Int64                                    // sums over standings, for the metrics
-	receivers    atomic.Pointer[map[string]model.ReceiverHealth] // for [Dispatcher.Receivers]
+	open, parked atomic.Int64 // sums over standings, for the metrics
+	receiversMu  sync.Mutex
+	receivers    map[string]model.ReceiverHealth // for [Dispatcher.Receivers]
 
 	ledger    delivery.Ledger
 	durable   uint64 // the cursor as it is stored
@@ -38,6 +39,13 @@ type group struct {
 	arrived   []result // results that are not committed yet
 	draining  bool
 	underWay  int
+
+	// These are derived from the standings, so that an event costs nothing for the webhooks of other tenants.
+	backlog     map[string]delivery.Standing // the standings with open deliveries, as they were last counted
+	bytes       int64                        // their sum
+	subscribers subscribers
+	// reconciled is closed when the registry changes after the last reconciliation; nil: one is due.
+	reconciled <-chan struct{}
 }
 
 // lane is one end point's part of a group.
@@ -69,6 +77,7 @@ func newGroup(d *Dispatcher, id uint16, store Store, cancel context.CancelFunc) 
 	return &group{
 		d: d, id: id, store: store, cancel: cancel, drain: make(chan struct{}), ended: make(chan struct{}),
 		results: make(chan result), asks: make(chan *ask), wake: make(chan struct{}, 1), lanes: make(map[string]*lane),
+		receivers: make(map[string]model.ReceiverHealth), backlog: make(map[string]delivery.Standing),
 	}
 }
 
@@ -121,7 +130,11 @@ func (g *group) load() (err error) {
 			return err
 		}
 	}
-	g.figure()
+	g.reconciled = nil
+	g.findSubscribers()
+	for webhook := range g.lanes { // Each present or former standing has one.
+		g.figure(webhook)
+	}
 	return nil
 }
 
@@ -137,7 +150,7 @@ func (g *group) serve(ctx context.Context) error {
 		}
 		more, next := false, time.Time{}
 		if !g.draining {
-			if err := g.reconcile(ctx); err != nil {
+			if err := g.reconcileIfDue(ctx, changed); err != nil {
 				return err
 			}
 			if err := g.limitTenants(ctx); err != nil {
@@ -183,7 +196,8 @@ func (g *group) wait(ctx context.Context, more bool, next time.Time, grown, chan
 	case <-changed:
 	case <-timer:
 	case <-g.wake:
-		for _, l := range g.lanes {
+		for webhook := range g.backlog {
+			l := g.lane(webhook)
 			l.look, l.starved = l.look || l.starved, false
 		}
 	case r := <-g.results:
@@ -269,20 +283,32 @@ func (g *group) commit(ctx context.Context, s delivery.Step) error {
 			g.lane(d.Webhook).lookAgain(d.NextAt)
 		}
 	}
-	g.figure()
+	for i := range s.Standings {
+		g.figure(s.Standings[i].Webhook)
+	}
 	return nil
 }
 
-// figure updates the figures for the metrics.
-func (g *group) figure() {
-	open, parked := 0, 0
-	for _, s := range g.standings {
-		open += s.Open
-		parked += s.Parked
+// figure updates what is derived from the counts in an end point's standing, which may have been deleted.
+func (g *group) figure(webhook string) {
+	var now delivery.Standing
+	var contact model.Contact
+	if s := g.standings[webhook]; s != nil {
+		now = *s
+		contact = g.lane(webhook).contact
 	}
-	g.open.Store(int64(open))
-	g.parked.Store(int64(parked))
-	g.publish()
+	g.publish(webhook, model.ReceiverHealth{Pending: now.Open - now.Parked, Parked: now.Parked, Contact: contact})
+
+	before := g.backlog[webhook]
+	if now.Open > 0 {
+		g.backlog[webhook] = now
+	} else {
+		now = delivery.Standing{}
+		delete(g.backlog, webhook)
+	}
+	g.open.Add(int64(now.Open - before.Open))
+	g.parked.Add(int64(now.Parked - before.Parked))
+	g.bytes += now.Bytes - before.Bytes
 }
 
 // tally is a step that also updates the standings for what it writes.

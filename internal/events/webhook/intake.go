@@ -2,7 +2,6 @@ package webhook
 
 import (
 	"context"
-	"math"
 	"time"
 
 	"github.com/grantd/grantd/internal/events/delivery"
@@ -23,18 +22,18 @@ const (
 // intake makes deliveries from the events after the cursor. more reports whether there are
 // further events.
 func (g *group) intake(ctx context.Context) (more bool, err error) {
-	wanting := g.wanting()
-	if len(wanting) == 0 {
+	if !g.subscribers.anyEnabled {
 		return false, nil
 	}
-	if err := g.noteGap(ctx, wanting); err != nil {
+	if err := g.noteGap(ctx); err != nil {
 		return false, err
 	}
-	g.ledger.Cursor = max(g.ledger.Cursor, g.lowest(wanting))
+	g.ledger.Cursor = max(g.ledger.Cursor, g.subscribers.lowest)
 	events, err := g.store.Events(model.EventPos(g.ledger.Cursor), maxEvents)
 	if err != nil || len(events) == 0 {
 		return false, err
 	}
+	wanting := g.wanting(events)
 	if err := g.makeRoom(ctx, wanting, len(events)); err != nil {
 		return false, err
 	}
@@ -64,23 +63,24 @@ func (g *group) intake(ctx context.Context) (more bool, err error) {
 	return more, t.commit(ctx)
 }
 
-// wanting returns the end points that get events.
-func (g *group) wanting() (all []*delivery.Endpoint) {
-	for _, e := range g.d.registry.Endpoints() {
-		if s := g.standings[e.ID]; s != nil && e.Enabled && !s.Off && s.Incarnation == e.Incarnation {
+// wanting returns the end points that get events, and that belong to the tenant of one of these or to none.
+func (g *group) wanting(events []model.StoredEvent) (all []*delivery.Endpoint) {
+	tenants := make([]string, len(events))
+	for i := range events {
+		tenants[i] = events[i].Event.Ref.Tenant
+	}
+	for _, webhook := range g.subscribers.of(tenants) {
+		if e, ok := g.d.registry.Endpoint(webhook); ok && g.isOn(e) {
 			all = append(all, e)
 		}
 	}
 	return all
 }
 
-// lowest returns the position up to which none of the end points gets events.
-func (g *group) lowest(wanting []*delivery.Endpoint) uint64 {
-	pos := uint64(math.MaxUint64)
-	for _, e := range wanting {
-		pos = min(pos, g.standings[e.ID].After)
-	}
-	return pos
+// isOn reports whether both the registry and the group's standing say that an end point gets events.
+func (g *group) isOn(e *delivery.Endpoint) bool {
+	s := g.standings[e.ID]
+	return s != nil && e.Enabled && !s.Off && s.Incarnation == e.Incarnation
 }
 
 // take adds a delivery of an event. The delivery is tried at once if no other one of the same
@@ -111,12 +111,12 @@ func nobody(delivery.Place) bool { return false }
 
 // noteGap counts the events that the outbox has dropped before they were read. That happens
 // only if no owner could commit while more events came than an outbox keeps.
-func (g *group) noteGap(ctx context.Context, wanting []*delivery.Endpoint) error {
+func (g *group) noteGap(ctx context.Context) error {
 	first, _, err := g.store.EventBounds()
 	if err != nil || uint64(first) <= g.ledger.Cursor+1 {
 		return err
 	}
-	from := max(g.ledger.Cursor, g.lowest(wanting))
+	from := max(g.ledger.Cursor, g.subscribers.lowest)
 	if from < uint64(first)-1 {
 		missed := uint64(first) - 1 - from
 		g.d.counters.Missed.Add(int64(missed))

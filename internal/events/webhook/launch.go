@@ -2,18 +2,22 @@ package webhook
 
 import (
 	"context"
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/internal/events/delivery"
+	"github.com/grantd/grantd/internal/scancount"
 )
 
 // launch sends what is due, as far as there are permits. It returns when it must be called
 // again; zero: when something changes.
 func (g *group) launch(ctx context.Context) (next time.Time, err error) {
 	now := time.Now().UTC()
-	for _, e := range g.d.registry.Endpoints() {
-		s := g.standings[e.ID]
-		if s == nil || s.Off || !e.Enabled || s.Incarnation != e.Incarnation || s.Open == s.Parked {
+	scancount.Add(len(g.backlog))
+	for _, webhook := range slices.Sorted(maps.Keys(g.backlog)) {
+		e, known := g.d.registry.Endpoint(webhook)
+		if s := g.backlog[webhook]; s.Open == s.Parked || !known || !g.isOn(e) {
 			continue
 		}
 		l := g.lane(e.ID)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/grantd/grantd/internal/events/delivery"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/scancount"
 )
 
 // Receivers returns the end points that have open deliveries, or got one lately, by their ids.
@@ -17,9 +18,7 @@ func (d *Dispatcher) Receivers() map[string]model.ReceiverHealth {
 	d.mu.Unlock()
 	var parts []map[string]model.ReceiverHealth
 	for _, g := range groups {
-		if here := g.receivers.Load(); here != nil {
-			parts = append(parts, g.withDelays(*here))
-		}
+		parts = append(parts, g.withDelays())
 	}
 	return model.JoinByID(parts)
 }
@@ -27,10 +26,13 @@ func (d *Dispatcher) Receivers() map[string]model.ReceiverHealth {
 // soon is the longest wait for a next attempt that does not count as a delay.
 const soon = time.Minute
 
-// withDelays adds to published receivers since when deliveries are delayed. Each delivery backs off on
+// withDelays returns the published receivers, and adds since when deliveries are delayed. Each delivery backs off on
 // its own, so they go on waiting after their receiver has accepted others. Any goroutine may call it.
-func (g *group) withDelays(published map[string]model.ReceiverHealth) map[string]model.ReceiverHealth {
-	all := maps.Clone(published)
+func (g *group) withDelays() map[string]model.ReceiverHealth {
+	g.receiversMu.Lock()
+	all := maps.Clone(g.receivers)
+	g.receiversMu.Unlock()
+	scancount.Add(len(all))
 	for id, r := range all {
 		if r.Pending == 0 {
 			continue
@@ -44,16 +46,15 @@ func (g *group) withDelays(published map[string]model.ReceiverHealth) map[string
 	return all
 }
 
-// publish makes the group's receivers readable for other goroutines.
-func (g *group) publish() {
-	all := make(map[string]model.ReceiverHealth)
-	for id, s := range g.standings {
-		r := model.ReceiverHealth{Pending: s.Open - s.Parked, Parked: s.Parked, Contact: g.lane(id).contact}
-		if r != (model.ReceiverHealth{}) {
-			all[id] = r
-		}
+// publish makes the state of a receiver readable for other goroutines.
+func (g *group) publish(webhook string, r model.ReceiverHealth) {
+	g.receiversMu.Lock()
+	defer g.receiversMu.Unlock()
+	if r == (model.ReceiverHealth{}) {
+		delete(g.receivers, webhook)
+	} else {
+		g.receivers[webhook] = r
 	}
-	g.receivers.Store(&all)
 }
 
 // note adds the result of an attempt to what is known of its end point.

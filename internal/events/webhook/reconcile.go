@@ -8,6 +8,24 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
+// reconcileIfDue reconciles the group if the registry has changed, or was behind the last time. changed must be from
+// before the call.
+func (g *group) reconcileIfDue(ctx context.Context, changed <-chan struct{}) error {
+	if g.reconciled != nil {
+		select {
+		case <-g.reconciled:
+		default:
+			return nil
+		}
+	}
+	g.reconciled = changed
+	if err := g.reconcile(ctx); err != nil {
+		return err
+	}
+	g.findSubscribers()
+	return nil
+}
+
 // reconcile updates what the group knows of end points from the registry. New end points get a
 // standing, and deleted ones are forgotten. It also notes when an end point is disabled or
 // enabled.
@@ -33,11 +51,14 @@ func (g *group) reconcile(ctx context.Context) error {
 		case seen[id]:
 		case g.d.registry.Gone(id, s.Seen):
 			t.step.Purge = append(t.step.Purge, id)
-		case !s.Off:
+		default:
 			// This node's registry does not have the current version of the end point yet.
 			// Until then the cursor moves on with the others, and the end point is treated as
-			// disabled.
-			g.switchOff(t, id)
+			// disabled. The registry may learn of a deletion without a change that it reports.
+			g.reconciled = nil
+			if !s.Off {
+				g.switchOff(t, id)
+			}
 		}
 	}
 	if len(t.standings) == 0 && len(t.step.Purge) == 0 {
@@ -59,9 +80,9 @@ func (g *group) reconcile(ctx context.Context) error {
 		if t.standings[id] == nil {
 			delete(g.standings, id)
 			delete(g.lanes, id)
+			g.figure(id)
 		}
 	}
-	g.figure()
 	return nil
 }
 

@@ -2,8 +2,6 @@ package webhook
 
 import (
 	"context"
-	"maps"
-	"slices"
 
 	"github.com/grantd/grantd/internal/events/delivery"
 	"github.com/grantd/grantd/internal/model/erasure"
@@ -15,7 +13,7 @@ import (
 func (d *Dispatcher) Redact(ctx context.Context, id uint16, erased erasure.Set, confirm func() error) error {
 	var webhooks []string
 	err := d.inGroup(ctx, id, func(_ context.Context, g *group) error {
-		webhooks = slices.Collect(maps.Keys(g.standings))
+		webhooks = g.subscribers.of(erased.Tenants())
 		return nil
 	})
 	for _, webhook := range webhooks {

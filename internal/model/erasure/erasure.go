@@ -4,6 +4,7 @@ package erasure
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
@@ -49,6 +50,16 @@ func NewSet(subjects ...Subject) Set {
 		}
 	}
 	return set
+}
+
+// Tenants returns the tenants of the subjects, in order. No record of another tenant is covered.
+func (s Set) Tenants() []string {
+	var all []string
+	for n := range s.doneAt {
+		all = append(all, n.tenant)
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
 }
 
 func (s Set) has(n name, at time.Time) bool {
