@@ -15,11 +15,11 @@ func (core *Core) forgetDeleted(p *proxy.Proxy) {
 	})
 	core.Member.KV().OnChange(func(keys []string) {
 		if keys == nil { // A snapshot has replaced the registry.
-			p.ForgetTenants(func(string) bool { return true })
+			p.ForgetAll()
 		}
 		for _, key := range keys {
 			if deleted, ok := jobs.TenantOfDeletion(key); ok {
-				p.ForgetTenants(func(tenant string) bool { return tenant == deleted })
+				p.ForgetTenant(deleted)
 				core.Audit.NoteDeletion(model.Ref{Tenant: deleted})
 			}
 		}

@@ -33,6 +33,7 @@ type target struct {
 	// integration is the same.
 	version accountVersion
 	read    time.Time
+	epoch   uint32 // of its tenant, see [targets]
 
 	scheme            apiauth.Scheme
 	proof             *proofState         // nil: requests carry no token proof

@@ -3,9 +3,11 @@ package proxy
 import (
 	"cmp"
 	"context"
+	"hash/maphash"
 	"net/url"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 	"unsafe"
 
@@ -33,15 +35,21 @@ type targets struct {
 	grants       Grants
 	profiles     Profiles
 	all          *cache.Cache[model.Ref, *target]
+	// epochs count the calls of [Proxy.ForgetTenant]. A target of an earlier epoch is not used.
+	epochs [tenantEpochs]atomic.Uint32
+	seed   maphash.Seed
 
 	mu     sync.Mutex
 	latest map[string]*addresses // of each integration
+	// forgotten are the tenants whose targets dropForgotten will delete; nil: no call is due.
+	forgotten map[string]bool
 }
 
 func newTargets(c Config) *targets {
 	return &targets{
 		accounts: c.Accounts, integrations: c.Integrations, grants: c.Grants, profiles: c.Profiles,
 		all:    cache.New[model.Ref, *target](c.Budget.OrDefault(), cache.ProxyTargets),
+		seed:   maphash.MakeSeed(),
 		latest: make(map[string]*addresses),
 	}
 }
@@ -52,10 +60,43 @@ func (p *Proxy) Forget(ref model.Ref) {
 	p.targets.clearLatest()
 }
 
-// ForgetTenants is Forget for all accounts of the tenants that match.
-func (p *Proxy) ForgetTenants(matches func(tenant string) bool) {
-	p.targets.all.DeleteFunc(func(ref model.Ref) bool { return matches(ref.Tenant) })
+// ForgetTenant is Forget for all accounts of a tenant. Their targets are not used from now on, but stay in memory for
+// up to dropDelay, so that all calls of that time share one search of the cache.
+func (p *Proxy) ForgetTenant(tenant string) {
+	ts := p.targets
+	ts.epochOf(tenant).Add(1)
+	ts.mu.Lock()
+	defer ts.mu.Unlock()
+	clear(ts.latest)
+	if ts.forgotten == nil {
+		ts.forgotten = make(map[string]bool)
+		time.AfterFunc(dropDelay, ts.dropForgotten)
+	}
+	ts.forgotten[tenant] = true
+}
+
+const dropDelay = time.Minute
+
+func (ts *targets) dropForgotten() {
+	ts.mu.Lock()
+	forgotten := ts.forgotten
+	ts.forgotten = nil
+	ts.mu.Unlock()
+	ts.all.DeleteFunc(func(ref model.Ref) bool { return forgotten[ref.Tenant] })
+}
+
+// ForgetAll is Forget for all accounts.
+func (p *Proxy) ForgetAll() {
+	p.targets.all.Clear()
 	p.targets.clearLatest()
+}
+
+// tenantEpochs is the number of counters that tenants share. A tenant whose counter another one has raised only reads
+// its accounts again.
+const tenantEpochs = 1 << 14
+
+func (ts *targets) epochOf(tenant string) *atomic.Uint32 {
+	return &ts.epochs[maphash.String(ts.seed, tenant)%tenantEpochs]
 }
 
 func (ts *targets) clearLatest() {
@@ -67,6 +108,10 @@ func (ts *targets) clearLatest() {
 // of returns the target of an account whose newest token has the version.
 func (ts *targets) of(ctx context.Context, ref model.Ref, version accountVersion) (*target, error) {
 	known, _ := ts.all.Get(ref)
+	epoch := ts.epochOf(ref.Tenant).Load()
+	if known != nil && known.epoch != epoch {
+		known = nil
+	}
 	if known != nil && ts.isCurrent(known, version) {
 		return known, nil
 	}
@@ -86,6 +131,7 @@ func (ts *targets) of(ctx context.Context, ref model.Ref, version accountVersion
 		return nil, err
 	}
 	t.version, t.read = version, time.Now()
+	t.epoch = epoch
 	if known != nil {
 		t.apiEvidence = known.apiEvidence
 		t.nonce.Store(known.nonce.Load())
