@@ -123,6 +123,8 @@ type Integrations interface {
 	// even if it was deleted since, or fails with model.ErrNotFound. Provider.Revoke
 	// uses its client.
 	IntegrationAt(id string, changed time.Time) (*integration.Integration, error)
+	// WithClient returns the integrations that have a client id.
+	WithClient(clientID string) []*integration.Integration
 }
 
 // deleted is taken for an integration that does not exist any more. Nothing is known of

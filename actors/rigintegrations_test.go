@@ -2,6 +2,7 @@ package actors_test
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"time"
 
@@ -91,6 +92,10 @@ func (i *integrations) All() []*integration.Integration {
 		return []*integration.Integration{in}
 	}
 	return nil
+}
+
+func (i *integrations) WithClient(clientID string) []*integration.Integration {
+	return slices.DeleteFunc(i.All(), func(in *integration.Integration) bool { return in.ClientID != clientID })
 }
 
 func (i *integrations) ChangeIncident(ctx context.Context, id string, change func(*integration.Integration) integration.Incident) (bool, error) {

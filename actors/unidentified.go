@@ -43,7 +43,11 @@ func (r revokerAccounts) idsForClient(prefix string, in *integration.Integration
 	}
 	rules := revocationrules.Of(&in.Entry)
 	family := rules.RevokedClients(in.ClientID)
-	for _, other := range sys.integrations.All() {
+	candidates := sys.integrations.WithClient(in.ClientID)
+	if family != "" { // Only this entry's pattern says which clients belong together, so no index has them.
+		candidates = sys.integrations.All()
+	}
+	for _, other := range candidates {
 		if other.Entry.TokenURL != in.Entry.TokenURL {
 			continue
 		}

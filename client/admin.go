@@ -85,6 +85,13 @@ func (c *Client) Keys(ctx context.Context, cursor string, limit int) (wire.KeyLi
 	return call[wire.KeyList](ctx, c, "GET", "/v1/keys", pageQuery(cursor, limit), nil)
 }
 
+// TenantKeys is [Client.Keys] for the keys that belong to one tenant alone. It needs grantd 1.4.0 or later.
+func (c *Client) TenantKeys(ctx context.Context, tenant, cursor string, limit int) (wire.KeyList, error) {
+	q := pageQuery(cursor, limit)
+	q.Set("tenant", tenant)
+	return call[wire.KeyList](ctx, c, "GET", "/v1/keys", q, nil)
+}
+
 // DeleteKey deletes an API key.
 func (c *Client) DeleteKey(ctx context.Context, id string) error {
 	_, err := call[struct{}](ctx, c, "DELETE", "/v1/keys/"+url.PathEscape(id), nil, nil)

@@ -2,6 +2,7 @@ package connect
 
 import (
 	"errors"
+	"fmt"
 	"net/url"
 	"strings"
 	"testing"
@@ -106,6 +107,14 @@ func TestARefusedCodeCanOfferAnApproval(t *testing.T) {
 	})
 }
 
+func (r *rig) storeApprovals(tenant string, n int) {
+	for i := range n {
+		if err := r.links.Store(r.t.Context(), fmt.Sprintf("%05d", i), 0, &record{Tenant: tenant, Approval: &approval{}}); err != nil {
+			r.t.Fatal(err)
+		}
+	}
+}
+
 func TestNoApprovalLinkIsOffered(t *testing.T) {
 	for name, prepare := range map[string]func(*rig){
 		"the provider has none": func(r *rig) {
@@ -114,8 +123,8 @@ func TestNoApprovalLinkIsOffered(t *testing.T) {
 			r.integrations["demo"] = in
 		},
 		"a node is older":       func(r *rig) { r.require = func(feature.Feature) error { return errAny } },
-		"the tenant has enough": func(r *rig) { r.approvals["acme"] = maxApprovalsOfTenant },
-		"the cluster is full":   func(r *rig) { r.approvals["other"] = maxApprovals },
+		"the tenant has enough": func(r *rig) { r.storeApprovals("acme", maxApprovalsOfTenant) },
+		"the cluster is full":   func(r *rig) { r.storeApprovals("other", maxApprovals) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			withApprovals(t, func(t *testing.T, r *rig) {
@@ -135,9 +144,8 @@ func TestApprovalLinksAreCountedFromTheStore(t *testing.T) {
 		r.blocked(r.link(NewLink{}))
 		r.blocked(r.link(NewLink{User: "ada"}))
 		r.link(NewLink{Labels: map[string]string{"approval": `"approval":{`}})
-		other := r.node()
-		if err := other.count(); err != nil || other.approvals["acme"] != 2 {
-			t.Errorf("another node counts %v, %v", other.approvals, err)
+		if all, own, err := r.node().count(groupApprovals, "acme"); err != nil || all != 2 || own != 2 {
+			t.Errorf("another node counts %d, and %d of the tenant: %v", all, own, err)
 		}
 	})
 }

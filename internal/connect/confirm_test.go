@@ -38,7 +38,7 @@ func (r *rig) confirm(code, tenant, user string) (Confirmed, error) {
 // wantGrants checks how many grants accounts have got, how many were discarded, and how many links still hold.
 func (r *rig) wantGrants(imported, discarded, held int) {
 	r.t.Helper()
-	holding, err := r.holding()
+	holding, err := r.holding(groupHolding)
 	if a := r.accounts; len(a.got) != imported || len(a.discarded) != discarded || len(holding) != held || err != nil {
 		r.t.Errorf("%d grants are imported, %d discarded and %d held (%v); want %d, %d and %d", len(a.got), len(a.discarded), len(holding), err, imported, discarded, held)
 	}

@@ -6,7 +6,6 @@ import (
 	"log/slog"
 	"net/url"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog/urltext"
@@ -14,6 +13,7 @@ import (
 	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/feature"
+	"github.com/grantd/grantd/internal/registry/index"
 	"github.com/grantd/grantd/internal/time/clock"
 )
 
@@ -98,12 +98,6 @@ type Connect struct {
 	checkImport  func(*model.Import) error   // may be nil
 	require      func(feature.Feature) error // may be nil
 	entering     turns                       // of the forms and confirmations of each link
-
-	mu          sync.Mutex
-	counted     int            // places that links took at the last count, and those of links made here since
-	countedEach map[string]int // the same for each tenant
-	approvals   map[string]int // likewise, the approval links of each tenant
-	countedAt   time.Time      // zero: never
 }
 
 // New returns a Connect. It starts nothing.
@@ -111,8 +105,8 @@ func New(c Config) *Connect {
 	return &Connect{
 		kv: c.KV, sealer: c.Sealer, integrations: c.Integrations, authority: c.Authority, accounts: c.Accounts, provider: c.Provider,
 		public: strings.TrimSuffix(c.PublicURL, "/"), insecure: insecure(c.PublicURL), log: c.Logger, maxLinks: cmp.Or(c.MaxLinks, MaxLinks), checkImport: c.CheckImport,
-		intake: c.Intake, installs: c.Installs, require: c.Require, countedEach: make(map[string]int), approvals: make(map[string]int),
-		links: records.Table[record]{KV: c.KV, Prefix: prefix, NotFound: ErrNoLink, Clock: clock.New()},
+		intake: c.Intake, installs: c.Installs, require: c.Require,
+		links: records.Table[record]{KV: c.KV, Prefix: prefix, NotFound: ErrNoLink, Clock: clock.New(), Index: index.New(c.KV, prefix, entryOf)},
 	}
 }
 

@@ -192,13 +192,7 @@ func (r *record) authorization() model.AuthorizationRequest {
 
 // checkDeviceRoom refuses a further device authorization if too many wait.
 func (c *Connect) checkDeviceRoom(tenant string) error {
-	all, own := 0, 0
-	err := c.scanDevices(func(_ string, r *record) {
-		all++
-		if r.Tenant == tenant {
-			own++
-		}
-	})
+	all, own, err := c.count(groupDevices, tenant)
 	if err != nil || all < MaxDevices && own < MaxTenantDevices {
 		return err
 	}

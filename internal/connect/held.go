@@ -1,7 +1,6 @@
 package connect
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -190,32 +189,32 @@ func (c *Connect) heldGrant(ctx context.Context, name string, r *record) (intake
 	return g, err
 }
 
-// holding returns the links that hold a grant, by the names of their records.
-func (c *Connect) holding() (map[string]*record, error) {
+// holding returns the links of a group that hold a grant, by the names of their records.
+func (c *Connect) holding(group string) (map[string]*record, error) {
 	all := make(map[string]*record)
-	return all, c.eachHolding(func([]byte) bool { return true }, func(name string, r *record) { all[name] = r })
-}
-
-func (c *Connect) eachHolding(mayMatch func(record []byte) bool, fn func(name string, r *record)) error {
-	isWanted := func(_ string, value []byte) bool { return bytes.Contains(value, []byte(`"grant":`)) && mayMatch(value) }
-	return c.links.Each(isWanted, func(name string, r *record) error {
+	return all, c.links.EachIn(group, "", func(name string, r *record) error {
 		if r.holdsGrant() {
-			fn(name, r)
+			all[name] = r
 		}
 		return nil
 	})
 }
 
-// WaitingGrants implements intake.Place.
-func (c *Connect) WaitingGrants(mayMatch func(record []byte) bool) (all []intake.Waiting, err error) {
-	err = c.eachHolding(mayMatch, func(name string, r *record) {
-		isInAccount := r.Held.Loan != nil || r.Held.Copy != nil && r.Held.Copy.Account != ""
-		if r.Held.Step != stepFailed && !isInAccount {
-			all = append(all, intake.Waiting{
-				ID: name, Integration: r.Integration, Target: r.ref(), User: r.User,
-				GrantID: r.Held.GrantID, IsIdentifiable: r.Held.PersonIncomplete,
-			})
+// waiting describes the grant that a link holds.
+func (r *record) waiting(name string) *intake.Waiting {
+	return &intake.Waiting{
+		ID: name, Integration: r.Integration, Target: r.ref(), User: r.User,
+		GrantID: r.Held.GrantID, IsIdentifiable: r.Held.PersonIncomplete,
+	}
+}
+
+// HasWaiting implements intake.Place.
+func (c *Connect) HasWaiting(groups []string, matches func(*intake.Waiting) bool) (bool, error) {
+	return c.links.Any(groups, func(name string, r *record) bool {
+		if !r.holdsGrant() {
+			return false
 		}
+		isInAccount := r.Held.Loan != nil || r.Held.Copy != nil && r.Held.Copy.Account != ""
+		return r.Held.Step != stepFailed && !isInAccount && matches(r.waiting(name))
 	})
-	return all, err
 }

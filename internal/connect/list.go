@@ -1,7 +1,6 @@
 package connect
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -11,6 +10,7 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/access"
+	"github.com/grantd/grantd/internal/registry/index"
 )
 
 // idPrefix and the name of its record are the id of a link. The id does not let anybody follow the link.
@@ -59,26 +59,37 @@ func (r *record) mayConnect(now time.Time) bool {
 	})
 }
 
-// Links returns up to limit links that can still connect an account and that match, in order of their ids. It
-// begins after an id, which may be empty.
-func (c *Connect) Links(after string, limit int, match func(*Link) bool) (all []Link, err error) {
+// Links is [Connect.LinksWithin] for all tenants.
+func (c *Connect) Links(after string, limit int, match func(*Link) bool) ([]Link, error) {
+	return c.LinksWithin("", after, limit, match)
+}
+
+// LinksWithin returns up to limit links of a tenant that can still connect an account and that match, in order of
+// their ids. An empty tenant stands for all. It begins after an id, which may be empty.
+func (c *Connect) LinksWithin(tenant, after string, limit int, match func(*Link) bool) (all []Link, err error) {
 	revocations, err := c.authority.Revocations()
 	if err != nil {
 		return nil, err
 	}
 	now, after := time.Now(), strings.TrimPrefix(after, idPrefix)
-	err = c.kv.Scan(prefix, func(key string, value []byte, _ uint64) error {
+	add := func(key string, value []byte, _ uint64) error {
 		var r record
 		name := strings.TrimPrefix(key, prefix)
 		isOpen := name > after && json.Unmarshal(value, &r) == nil && r.mayConnect(now) && c.whyEnded(&r, revocations) == ""
-		if l := r.link(name); isOpen && match(&l) {
+		isWithin := tenant == "" || r.Tenant == tenant
+		if l := r.link(name); isOpen && isWithin && match(&l) {
 			all = append(all, l)
 		}
 		if len(all) == limit {
 			return errFull
 		}
 		return nil
-	})
+	}
+	if tenant == "" {
+		err = c.kv.Scan(prefix, add)
+	} else {
+		err = c.links.Index.Scan(index.Tenant(tenant), after, add)
+	}
 	if errors.Is(err, errFull) {
 		err = nil
 	}
@@ -105,14 +116,10 @@ func (c *Connect) Cancel(ctx context.Context, id string, may func(*Link) bool) e
 // CancelFor ends the links of an account whose grant is about to be revoked.
 func (c *Connect) CancelFor(ctx context.Context, ref model.Ref) error {
 	var names []string
-	now, tenant, id := time.Now(), []byte(ref.Tenant), []byte(ref.ID)
-	err := c.kv.Scan(prefix, func(key string, value []byte, _ uint64) error {
-		if !bytes.Contains(value, id) || !bytes.Contains(value, tenant) { // Most links need no decoding.
-			return nil
-		}
-		var r record
-		if json.Unmarshal(value, &r) == nil && r.ref() == ref && (r.mayConnect(now) || r.hasOpenApproval(now)) {
-			names = append(names, strings.TrimPrefix(key, prefix))
+	now := time.Now()
+	err := c.links.EachIn(groupOfAccount(ref), "", func(name string, r *record) error {
+		if r.ref() == ref && (r.mayConnect(now) || r.hasOpenApproval(now)) {
+			names = append(names, name)
 		}
 		return nil
 	})

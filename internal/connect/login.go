@@ -1,11 +1,9 @@
 package connect
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/hex"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -154,9 +152,8 @@ func userOf(what *model.Import) string {
 // loginsOf returns the logins of a user through links and those of the account, in order.
 func (c *Connect) loginsOf(user string, ref model.Ref, ofAccount []time.Time) ([]time.Time, error) {
 	all := slices.Clone(ofAccount)
-	err := c.kv.Scan(prefix, func(_ string, value []byte, _ uint64) error {
-		var r record
-		if !bytes.Contains(value, []byte(user)) || json.Unmarshal(value, &r) != nil || r.LoginUser != user || len(r.Logins) == 0 {
+	err := c.links.EachIn(groupOfLogins(user), "", func(_ string, r *record) error {
+		if r.LoginUser != user || len(r.Logins) == 0 {
 			return nil
 		}
 		if !r.UsedAt.IsZero() && r.ref() == ref && len(ofAccount) > 0 { // the account has the last one, too

@@ -82,20 +82,21 @@ func TestLinksAtTheSameTimeKeepTheLimitOfLogins(t *testing.T) {
 	for _, c := range []struct{ most, further int }{{1, 1}, {2, 1}, {2, 2}, {3, 5}} {
 		inMonitors(t, func(t *testing.T, r *rig, api *monitors) {
 			r.connectsByLogin(c.most)
-			enter := func(account string) {
-				link := r.link(NewLink{Ref: model.Ref{Tenant: crm.Tenant, ID: account}})
+			enter := func(link string) {
 				_, err := r.Enter(t.Context(), link, Form{Values: map[string]string{"api_key": "bad", "app_key": "app", "site": "acme"}})
 				if _, refused := errors.AsType[*Refusal](err); !refused {
 					t.Errorf("%+v: %v", c, err)
 				}
 			}
-			r.kv.scanning = func() {
-				r.kv.scanning = nil
+			first := r.link(NewLink{Ref: model.Ref{Tenant: crm.Tenant, ID: "first"}})
+			r.kv.Before = func(string) error {
+				r.kv.Before = nil
 				for i := range c.further {
-					enter(fmt.Sprint("further", i))
+					enter(r.link(NewLink{Ref: model.Ref{Tenant: crm.Tenant, ID: fmt.Sprint("further", i)}}))
 				}
+				return nil
 			}
-			enter("first")
+			enter(first)
 			if n := int(api.asked.Load()); n != c.most {
 				t.Errorf("%+v: %d logins", c, n)
 			}

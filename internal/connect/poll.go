@@ -2,7 +2,6 @@ package connect
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"sync"
 	"time"
@@ -115,14 +114,15 @@ func (p *poller) release(name string) {
 
 // scanDevices calls fn for each device authorization that waits for its person.
 func (c *Connect) scanDevices(fn func(name string, r *record)) error {
-	return c.kv.Scan(prefix+devicePrefix, func(key string, value []byte, _ uint64) error {
-		var r record
-		if json.Unmarshal(value, &r) == nil && r.Device != nil && r.Device.Step == stepStarted {
-			fn(key[len(prefix):], &r)
+	return c.links.EachIn(groupDevices, "", func(name string, r *record) error {
+		if r.isWaitingDevice() {
+			fn(name, r)
 		}
-		return nil // records that cannot be read are swept
+		return nil
 	})
 }
+
+func (r *record) isWaitingDevice() bool { return r.Device != nil && r.Device.Step == stepStarted }
 
 // follow polls until the person has decided, or this node no longer has to.
 func (p *poller) follow(ctx context.Context, name string, wait time.Duration) {

@@ -46,18 +46,6 @@ type memoryKV struct {
 	deletes []int // how many keys went in each write
 	// after, if set, is called with each written value. Its error replaces the answer.
 	after func(value string) error
-	// scanning, if set, is called for each entry of a scan.
-	scanning func()
-}
-
-// Scan implements KV.
-func (kv *memoryKV) Scan(prefix string, fn func(string, []byte, uint64) error) error {
-	return kv.KV.Scan(prefix, func(key string, value []byte, rev uint64) error {
-		if kv.scanning != nil {
-			kv.scanning()
-		}
-		return fn(key, value, rev)
-	})
 }
 
 func (kv *memoryKV) lose(rev uint64, err error, key string, value []byte) (uint64, error) {
@@ -418,8 +406,8 @@ func (r *rig) nodeOf(s records.Sealer) *Connect {
 	return c
 }
 
-// All implements intake.Integrations. No two integrations share a client.
-func (*rig) All() []*integration.Integration { return nil }
+// WithClient implements intake.Integrations. No two integrations share a client.
+func (*rig) WithClient(string) []*integration.Integration { return nil }
 
 // link makes a link and returns its secret.
 func (r *rig) link(n NewLink) string {

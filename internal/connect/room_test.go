@@ -34,7 +34,6 @@ func TestLinksAreLimitedInNumber(t *testing.T) {
 		if _, err := r.links.RemoveExpired(t.Context(), time.Now().Add(48*time.Hour)); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(time.Minute)
 		r.link(NewLink{})
 	})
 }
@@ -62,24 +61,5 @@ func TestLinksAreLimitedInBytes(t *testing.T) {
 			t.Errorf("and once they were counted: %v", err)
 		}
 		r.link(NewLink{})
-	})
-}
-
-func TestCountingLinksBlocksNoCaller(t *testing.T) {
-	bubble(t, func(t *testing.T, r *rig) {
-		r.link(NewLink{})
-		time.Sleep(time.Minute)
-		looked := false
-		r.kv.scanning = func() {
-			if looked = true; !r.mu.TryLock() {
-				t.Error("the lock is held")
-				return
-			}
-			r.mu.Unlock()
-		}
-		r.link(NewLink{})
-		if !looked {
-			t.Error("they were not counted")
-		}
 	})
 }

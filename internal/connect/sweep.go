@@ -23,7 +23,7 @@ func (c *Connect) Sweep(ctx context.Context, leads func() bool) {
 // settleOverdue drops the grants that were not confirmed in time, and finishes what a node that failed has left of
 // a confirmation or a revocation.
 func (c *Connect) settleOverdue(ctx context.Context) error {
-	all, err := c.holding()
+	all, err := c.holding(groupHolding)
 	return errors.Join(err, records.Settle(ctx, all, func(ctx context.Context, name string, r *record) error {
 		c.logUnsettled(r, c.settle(ctx, name, r))
 		return nil

@@ -10,6 +10,7 @@ import (
 	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/erasure"
+	"github.com/grantd/grantd/internal/registry/index"
 )
 
 // DeleteLinks deletes the links and device authorizations of a tenant or, if user is not empty, of that user
@@ -21,12 +22,24 @@ func (c *Connect) DeleteLinks(ctx context.Context, tenant, user string) error {
 // EraseLinks is like [Connect.DeleteLinks] for several tenants and users.
 func (c *Connect) EraseLinks(ctx context.Context, erased erasure.Set) error {
 	covers := func(r *record) bool { return erased.Covers(r.ref(), r.User, r.CreatedAt) }
-	if err := c.dropGrants(ctx, covers); err != nil {
-		return err
+	tenants := erased.Tenants()
+	for _, tenant := range tenants {
+		if err := c.dropGrants(ctx, tenant, covers); err != nil {
+			return err
+		}
 	}
+	for _, tenant := range tenants {
+		if err := c.eraseLinksOf(ctx, tenant, covers); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (c *Connect) eraseLinksOf(ctx context.Context, tenant string, covers func(*record) bool) error {
 	for more := true; more; {
 		batch, holding := make(map[string]uint64), make(map[string]*record)
-		err := c.kv.Scan(prefix, func(key string, value []byte, rev uint64) error {
+		err := c.links.Index.Scan(index.Tenant(tenant), "", func(key string, value []byte, rev uint64) error {
 			var r record
 			if json.Unmarshal(value, &r) == nil && covers(&r) {
 				batch[key] = rev
@@ -58,8 +71,8 @@ func (c *Connect) EraseLinks(ctx context.Context, erased erasure.Set) error {
 }
 
 // dropGrants marks the grants of some links as dropped, so that they do not keep each other from being revoked.
-func (c *Connect) dropGrants(ctx context.Context, covers func(*record) bool) error {
-	all, err := c.holding()
+func (c *Connect) dropGrants(ctx context.Context, tenant string, covers func(*record) bool) error {
+	all, err := c.holding(index.Tenant(tenant))
 	for name, r := range all {
 		if err != nil || !covers(r) {
 			continue

@@ -14,7 +14,7 @@ func TestAGrantIsUnconfirmedUntilItsLinkHasEnded(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
 				code := r.follow(model.Ref{Tenant: "acme", ID: "books"})
-				links, _ := r.holding()
+				links, _ := r.holding(groupHolding)
 				var link *record
 				for _, link = range links {
 					break

@@ -47,14 +47,12 @@ func (c copies) Revoking(ctx context.Context, subjects []erasure.Subject) ([]int
 func (c copies) Erase(ctx context.Context, subjects []erasure.Subject) (e jobs.Erasure, err error) {
 	core, erased, complete := c.core, erasure.NewSet(subjects...), c.Erasable()
 	err = errors.Join(core.Connect.EraseLinks(ctx, erased), core.Batches.Erase(ctx, erased))
-	var tenants []string
 	for _, s := range subjects {
-		tenants = append(tenants, s.Tenant)
 		if s.User == "" && complete { // An earlier version needs these records to refuse the users' sessions.
 			err = errors.Join(err, core.Registry.Jobs.ForgetDeletedUsers(ctx, s))
 		}
 	}
-	if err = errors.Join(err, core.installReceiver.Erase(ctx, tenants)); err != nil {
+	if err = errors.Join(err, core.installReceiver.Erase(ctx, erased.Tenants())); err != nil {
 		return e, err
 	}
 	if _, err := askLeaders(ctx, core, core.erasures(), subjects, complete); err != nil || !complete {

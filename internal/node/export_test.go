@@ -18,6 +18,7 @@ import (
 	"github.com/grantd/grantd/internal/proxy"
 	"github.com/grantd/grantd/internal/web/httpapi"
 	"github.com/grantd/grantd/storage"
+	"github.com/grantd/grantd/wire"
 )
 
 // ClusterConfigOf is clusterConfig.
@@ -36,7 +37,7 @@ func Serve(core *Core, c config.HTTP, ln net.Listener, h http.Handler) *Node {
 
 // FactsOf returns what the core says about the health of the whole fleet.
 func FactsOf(ctx context.Context, core *Core) (health.Facts, []string, error) {
-	return healthCluster{core}.facts(ctx)
+	return healthCluster{core}.facts(ctx, wire.All)
 }
 
 // Metrics returns the metrics of a node, including those of its HTTP API.

@@ -18,6 +18,7 @@ import (
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/monitoring/apioutage"
 	"github.com/grantd/grantd/internal/monitoring/health"
+	"github.com/grantd/grantd/wire"
 )
 
 // healthCluster implements health.Cluster.
@@ -106,7 +107,7 @@ func (core *Core) startHealth(ctx context.Context) {
 	core.background.Go(func() { w.Run(ctx) })
 	core.background.Go(func() { core.announceExpiringSecrets(ctx) })
 	core.findings = core.metrics.Findings(core.Member.LeadsMeta, func(ctx context.Context) ([]health.Finding, error) {
-		facts, _, err := healthCluster{core}.facts(ctx)
+		facts, _, err := healthCluster{core}.facts(ctx, wire.All)
 		return health.Check(facts), err
 	})
 	core.background.Go(func() { core.findings.Run(ctx) })
@@ -171,8 +172,8 @@ func (f healthCluster) Reason(ctx context.Context, integration string) (most str
 }
 
 // facts returns what the checks look at, as this node sees it, and the living nodes that did
-// not report.
-func (f healthCluster) facts(ctx context.Context) (facts health.Facts, silent []string, err error) {
+// not report. It leaves out the integrations and webhooks of other tenants, unless tenant is wire.All.
+func (f healthCluster) facts(ctx context.Context, tenant string) (facts health.Facts, silent []string, err error) {
 	facts = health.Facts{Now: time.Now(), Shards: f.Shards(), Downgraded: f.core.Member.Downgraded()}
 	if facts.Memory, _, err = health.Load(f.core.Member.KV()); err != nil {
 		return facts, nil, err
@@ -199,7 +200,7 @@ func (f healthCluster) facts(ctx context.Context) (facts health.Facts, silent []
 	leader, _ := f.core.Member.MetaLeader()
 	facts.MetaOwnerless = leader == ""
 	facts.ProviderNames, facts.UsesKeys = make(map[string]string), make(map[string]bool)
-	for _, in := range f.core.Registry.Integrations.All() {
+	for _, in := range f.core.Registry.Integrations.Serving(tenant) {
 		facts.ProviderNames[in.ID] = providerName(in)
 		facts.UsesKeys[in.ID] = in.Entry.ConnectBy == catalog.ByValues
 		if in.Pause.On() {
@@ -234,7 +235,7 @@ func (f healthCluster) facts(ctx context.Context) (facts health.Facts, silent []
 		}
 	}
 	facts.DropEmptyIncidents(ctx, f.core.Accounts().Accounts)
-	for _, w := range f.core.Registry.Webhooks.All() {
+	for _, w := range f.core.Registry.Webhooks.Within(tenant) {
 		switch {
 		case w.Enabled:
 			facts.Webhooks = append(facts.Webhooks, health.Webhook{Name: w.Name()})

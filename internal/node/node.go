@@ -257,6 +257,13 @@ func (core *Core) Handler(apis http.RoundTripper) http.Handler {
 	return n.api(Options{Logger: core.log})
 }
 
+// HandlerWithGateway is [Core.Handler] with an MCP gateway. The caller must close that before the core.
+func (core *Core) HandlerWithGateway(apis http.RoundTripper) (_ http.Handler, closeGateway func(context.Context)) {
+	n := &Node{core: core, proxy: core.newProxy(config.Proxy{}, outgoing.Options{}, apis)}
+	n.gateway = core.newGateway(n.proxy, "")
+	return n.api(Options{Logger: core.log}), n.gateway.Close
+}
+
 func (n *Node) api(o Options) http.Handler {
 	proxies, _ := o.Config.HTTP.Proxies() // the configuration is valid
 	reg := metrics.New(o.Version)

@@ -8,4 +8,7 @@
 // that fills it. After a write it calls [Cache.CatchUp], so that this node sees the write when the call returns.
 // A write changes one key, together with its events. Readers see each record whole, but can see the changes of two
 // records in either order.
+//
+// A request for one tenant must not read the records of all. A [Table] has groups for that, and package index has them
+// for records that are not kept in memory.
 package registry

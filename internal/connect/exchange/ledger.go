@@ -9,12 +9,14 @@ import (
 	"fmt"
 	"log/slog"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/index"
 )
 
 // prefix and a hash name a record of the ledger. Earlier versions ignore these records.
@@ -38,8 +40,7 @@ var (
 
 // KV is the meta group; see registry.KV.
 type KV interface {
-	Get(key string) (value []byte, rev uint64, err error)
-	Scan(prefix string, fn func(key string, value []byte, rev uint64) error) error
+	index.Source
 	Put(ctx context.Context, key string, expect uint64, value []byte) (rev uint64, err error)
 	// DeleteAll removes keys in one write if each has the given revision, and otherwise returns model.ErrConflict.
 	// It works on the leader of the group.
@@ -57,6 +58,9 @@ type Ledger struct {
 	Logger     *slog.Logger
 
 	count atomic.Int64 // the records at the last sweep, and the codes that this node has added since
+
+	makeIndex sync.Once
+	owners    *index.Index // see [Ledger.byOwner]
 }
 
 // record is the claim of a code or of an account, in JSON.

@@ -14,6 +14,8 @@ import (
 
 // lossyKV is a store that can lose the answer to a write. Every value has the revision 1.
 type lossyKV struct {
+	KV // It reports no changes.
+
 	values     map[string][]byte
 	losesWrite bool
 }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"crypto/rand"
-	"encoding/base64"
 	"errors"
 	"maps"
 	"net/url"
@@ -248,10 +247,9 @@ func (rc *Receiver) place(ctx context.Context, id string, r *record) (takenBy mo
 
 // expireOldest expires the oldest installs of an external account, so that one account cannot fill the store.
 func (s *Store) expireOldest(ctx context.Context, external []byte) error {
-	encoded := []byte(base64.StdEncoding.EncodeToString(external))
 	sentAt := map[string]time.Time{}
-	err := s.records.Each(func(_ string, value []byte) bool { return bytes.Contains(value, encoded) }, func(id string, r *record) error {
-		if r.isUnclaimed() {
+	err := s.records.EachIn(groupOfExternal(external), "", func(id string, r *record) error {
+		if r.isUnclaimed() && bytes.Equal(r.External, external) {
 			sentAt[id] = r.SentAt
 		}
 		return nil

@@ -109,7 +109,7 @@ func (l *limits) takePlace(among places, most int, count func() (map[places]int,
 // countUnclaimed counts the visits, and the installs that hold a grant or may get one.
 func (s *Store) countUnclaimed() (map[places]int, error) {
 	counted := map[places]int{}
-	err := s.records.Each(nil, func(id string, r *record) error {
+	err := s.records.Each(func(id string, r *record) error {
 		if r.Step == stepExchanging || len(r.Details) > 0 || isVisit(id) {
 			counted[places{r.Integration, isVisit(id)}]++
 		}

@@ -58,7 +58,7 @@ func newWorld(t *testing.T, rules catalog.MarketplaceRules) *world {
 }
 
 func (w *world) Integration(id string) (*integration.Integration, bool) { return &w.in, id == w.in.ID }
-func (w *world) All() []*integration.Integration                        { return nil }
+func (w *world) WithClient(string) []*integration.Integration           { return nil }
 func (w *world) IsRevoked(access.Maker) bool                            { return false }
 func (w *world) Revocations() (jobs.Revocations, error)                 { return w.revocations, nil }
 func (w *world) GrantKey(context.Context) (model.Secret, error)         { return model.NewSecret("key"), nil }
@@ -115,6 +115,10 @@ func (n *node) Get(key string) ([]byte, uint64, error) { return n.kv.Get(key) }
 func (n *node) Scan(prefix string, fn func(string, []byte, uint64) error) error {
 	return n.kv.Scan(prefix, fn)
 }
+
+func (n *node) OnChange(fn func([]string)) { n.kv.OnChange(fn) }
+
+func (n *node) AwaitChanges() error { return n.kv.AwaitChanges() }
 
 func (n *node) Put(ctx context.Context, key string, expect uint64, value []byte) (uint64, error) {
 	return n.PutAndTell(ctx, key, expect, value, nil)

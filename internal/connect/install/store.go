@@ -11,6 +11,7 @@ import (
 	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/index"
 	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/internal/time/clock"
 )
@@ -43,7 +44,9 @@ type Counters struct {
 
 // NewStore returns a Store.
 func NewStore(c StoreConfig) *Store {
-	return &Store{cfg: c, records: records.Table[record]{KV: c.KV, Prefix: prefix, NotFound: connect.ErrNoInstall, Clock: clock.New()}}
+	return &Store{cfg: c, records: records.Table[record]{
+		KV: c.KV, Prefix: prefix, NotFound: connect.ErrNoInstall, Clock: clock.New(), Index: index.New(c.KV, prefix, entryOf),
+	}}
 }
 
 // Counters returns the counters, which keep changing.
@@ -178,52 +181,43 @@ func (s *Store) summarise(ctx context.Context, id string, r *record) (Summary, e
 // List describes up to limit unclaimed installs of the integrations that sees accepts, in order of their ids. It
 // begins after an id, which may be empty.
 func (s *Store) List(ctx context.Context, after string, limit int, sees func(integration string) bool) ([]Summary, error) {
-	var ids []string
-	records := map[string]*record{}
-	err := s.eachClaimable(func([]byte) bool { return true }, func(id string, r *record) error {
-		if len(ids) < limit && id > after && sees(r.Integration) {
-			ids = append(ids, id)
-			records[id] = r
-		}
-		return ctx.Err()
-	})
+	revocations, err := s.cfg.Revocations()
 	if err != nil {
 		return nil, err
 	}
-	all := make([]Summary, len(ids))
-	for i, id := range ids {
-		if all[i], err = s.summarise(ctx, id, records[id]); err != nil {
-			return nil, err
+	all := []Summary{}
+	err = s.records.EachIn(groupUnclaimed, after, func(id string, r *record) error {
+		if len(all) == limit {
+			return errPageFull
 		}
+		if !s.isClaimable(r, revocations) || !sees(r.Integration) {
+			return ctx.Err()
+		}
+		summary, err := s.summarise(ctx, id, r)
+		all = append(all, summary)
+		return err
+	})
+	if err != nil && !errors.Is(err, errPageFull) {
+		return nil, err
 	}
 	return all, nil
 }
 
-// WaitingGrants implements intake.Place.
-func (s *Store) WaitingGrants(mayMatch func(record []byte) bool) (all []intake.Waiting, err error) {
-	err = s.eachClaimable(mayMatch, func(id string, r *record) error {
-		if len(r.Tokens) > 0 {
-			isIdentifiable := r.PersonIncomplete && time.Since(r.CreatedAt) < identifyTime // It may stay unclaimed for days.
-			all = append(all, intake.Waiting{ID: id, Integration: r.Integration, GrantID: r.GrantID, IsIdentifiable: isIdentifiable})
-		}
-		return nil
-	})
-	return all, err
-}
+var errPageFull = errors.New("the page is full")
 
-// eachClaimable calls fn for each unclaimed install that has not ended. It leaves out visits.
-func (s *Store) eachClaimable(mayMatch func(record []byte) bool, fn func(id string, r *record) error) error {
+// HasWaiting implements intake.Place.
+func (s *Store) HasWaiting(groups []string, matches func(*intake.Waiting) bool) (bool, error) {
 	revocations, err := s.cfg.Revocations()
 	if err != nil {
-		return err
+		return false, err
 	}
-	isWanted := func(id string, value []byte) bool { return !isVisit(id) && mayMatch(value) }
-	return s.records.Each(isWanted, func(id string, r *record) error {
-		if !r.isUnclaimed() || s.hasEnded(r, revocations) {
-			return nil
-		}
-		return fn(id, r)
+	return s.records.Any(groups, func(id string, r *record) bool {
+		return s.isClaimable(r, revocations) && len(r.Tokens) > 0 && matches(r.waiting(id))
 	})
+}
+
+func (s *Store) isClaimable(r *record, revocations jobs.Revocations) bool {
+	return r.isUnclaimed() && !s.hasEnded(r, revocations)
 }
 
 // Delete expires an install at once. Errors are those of [Store.Get].

@@ -1,15 +1,14 @@
 package install
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/index"
 	"github.com/grantd/grantd/internal/registry/jobs"
 )
 
@@ -35,7 +34,7 @@ func (rc *Receiver) settleAll(ctx context.Context) error {
 		return err
 	}
 	due, tasks := map[string]*record{}, map[string]task{}
-	err = rc.store.records.Each(nil, func(id string, r *record) error {
+	err = rc.store.records.Each(func(id string, r *record) error {
 		if do := rc.dueTask(id, r, revocations); do != nil {
 			due[id], tasks[id] = r, do
 		}
@@ -122,12 +121,15 @@ func (s *Store) erase(ctx context.Context, id string) error {
 // loses its target, because another account may need its tokens.
 func (rc *Receiver) Erase(ctx context.Context, tenants []string) error {
 	about := map[string]model.Ref{}
-	err := rc.store.records.Each(nil, func(id string, r *record) error {
-		if ref, err := model.ParseRef(cmp.Or(r.TakenBy, r.Target)); err == nil && slices.Contains(tenants, ref.Tenant) {
-			about[id] = ref
-		}
-		return ctx.Err()
-	})
+	var err error
+	for _, tenant := range tenants {
+		err = errors.Join(err, rc.store.records.EachIn(index.Tenant(tenant), "", func(id string, r *record) error {
+			if ref, ok := r.account(); ok && ref.Tenant == tenant {
+				about[id] = ref
+			}
+			return ctx.Err()
+		}))
+	}
 	for id, ref := range about {
 		_, failed := rc.cfg.Accounts.Account(ctx, ref)
 		if errors.Is(failed, model.ErrNotFound) {

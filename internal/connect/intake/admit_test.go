@@ -60,7 +60,10 @@ func (c *cluster) NoteReplaced(_ context.Context, ref model.Ref, _ model.LaterCo
 	return nil
 }
 
-func (c *cluster) WaitingGrants(func([]byte) bool) ([]Waiting, error) { return c.waiting, nil }
+func (c *cluster) HasWaiting(groups []string, matches func(*Waiting) bool) (bool, error) {
+	isWanted := func(group string) bool { return slices.Contains(groups, group) }
+	return slices.ContainsFunc(c.waiting, func(w Waiting) bool { return slices.ContainsFunc(w.Groups(), isWanted) && matches(&w) }), nil
+}
 
 // noUninstalls is a store without records.
 type noUninstalls struct {

@@ -145,9 +145,12 @@ func shopName(in *integration.Integration, variables map[string]string) map[stri
 // withSameClient returns an integration and all others that have its OAuth client.
 func (s *Service) withSameClient(in *integration.Integration) []*integration.Integration {
 	all := []*integration.Integration{in}
-	for _, other := range s.cfg.Integrations.All() {
+	if in.ClientID == "" {
+		return all
+	}
+	for _, other := range s.cfg.Integrations.WithClient(in.ClientID) {
 		isSameServer := other.Entry.TokenURL == in.Entry.TokenURL && other.Entry.Issuer == in.Entry.Issuer
-		if other.ID != in.ID && other.ClientID == in.ClientID && in.ClientID != "" && isSameServer {
+		if other.ID != in.ID && isSameServer {
 			all = append(all, other)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/internal/profile"
+	"github.com/grantd/grantd/internal/registry/index"
 	"github.com/grantd/grantd/internal/registry/jobs"
 )
 
@@ -37,7 +38,7 @@ type Profiles interface {
 // Integrations looks up integrations, without blocking. An integrations.Store is one.
 type Integrations interface {
 	Integration(id string) (*integration.Integration, bool)
-	All() []*integration.Integration
+	WithClient(clientID string) []*integration.Integration
 }
 
 // Config is what a Service is made of.
@@ -68,7 +69,7 @@ type Service struct {
 
 // New returns a Service. It starts nothing.
 func New(c Config) *Service {
-	return &Service{cfg: c, locks: records.Table[lockRecord]{KV: c.KV, Prefix: LockPrefix}}
+	return &Service{cfg: c, locks: records.Table[lockRecord]{KV: c.KV, Prefix: LockPrefix, Index: index.New(c.KV, LockPrefix, entryOfNotice)}}
 }
 
 // integration returns an integration. One that was deleted has no settings.

@@ -1,8 +1,8 @@
 package intake
 
 import (
-	"bytes"
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,6 +13,7 @@ import (
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/profile"
+	"github.com/grantd/grantd/internal/registry/index"
 	"github.com/grantd/grantd/internal/time/instant"
 )
 
@@ -123,7 +124,7 @@ func (s *Service) hashValues(ctx context.Context, in *integration.Integration, t
 }
 
 // isNamedByNotice reports whether a notice says that the grant's external account was uninstalled after its consent.
-func (a *admission) isNamedByNotice(ctx context.Context) (isNamed bool, err error) {
+func (a *admission) isNamedByNotice(ctx context.Context) (bool, error) {
 	g, p := &a.grant, a.grant.external().Profile
 	filters := []profile.Filter{{HolderID: p.Holder.ID}}
 	for _, o := range p.Organisations {
@@ -144,10 +145,24 @@ func (a *admission) isNamedByNotice(ctx context.Context) (isNamed bool, err erro
 	selectsGrant := func(selector []string) bool {
 		return !slices.ContainsFunc(selector, func(hash string) bool { return !slices.Contains(hashes, hash) })
 	}
-	isNotice := func(_ string, record []byte) bool { return bytes.Contains(record, []byte(`"uninstalled"`)) }
-	err = a.locks.Each(isNotice, func(_ string, l *lockRecord) error {
-		isNamed = isNamed || l.UninstalledAt.After(g.ReceivedAt) && slices.ContainsFunc(l.Uninstalled, selectsGrant)
-		return nil
+	return a.locks.Any(append(hashes, groupOfAllGrants), func(_ string, l *lockRecord) bool {
+		return l.UninstalledAt.After(g.ReceivedAt) && slices.ContainsFunc(l.Uninstalled, selectsGrant)
 	})
-	return isNamed, err
+}
+
+// groupOfAllGrants has the notices with an empty selector.
+const groupOfAllGrants = "all grants"
+
+// entryOfNotice indexes a notice under one hash of each selector, because a grant must have them all.
+func entryOfNotice(_ string, value []byte) (e index.Entry) {
+	var l lockRecord
+	_ = json.Unmarshal(value, &l) // A record that cannot be decoded names nobody.
+	for _, selector := range l.Uninstalled {
+		group := groupOfAllGrants
+		if len(selector) > 0 {
+			group = selector[0]
+		}
+		e.Groups = append(e.Groups, group)
+	}
+	return e
 }

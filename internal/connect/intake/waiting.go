@@ -3,7 +3,6 @@ package intake
 import (
 	"bytes"
 	"context"
-	"encoding/base64"
 	"errors"
 	"slices"
 
@@ -26,24 +25,39 @@ type Waiting struct {
 	User   string
 }
 
+// Groups returns the groups under which a place must index the grant. They depend on neither ID nor IsIdentifiable.
+func (w *Waiting) Groups() []string {
+	identity := groupOfGrant(w.GrantID)
+	if len(w.GrantID) == 0 {
+		identity = groupOfUnidentified(w.Integration)
+	}
+	return []string{identity, groupOfIntegration(w.Integration), groupOfTarget(w.Target.Tenant, w.Integration)}
+}
+
+func groupOfGrant(id []byte) string { return "waiting grant " + string(id) }
+
+func groupOfUnidentified(integration string) string { return "waiting unidentified " + integration }
+
+func groupOfIntegration(integration string) string { return "waiting at " + integration }
+
+func groupOfTarget(tenant, integration string) string {
+	return "waiting for " + tenant + "/" + integration
+}
+
 // Place is where grants wait.
 type Place interface {
-	// WaitingGrants reads this node's copy of the store. It may skip a record for whose JSON mayMatch returns false.
-	WaitingGrants(mayMatch func(record []byte) bool) ([]Waiting, error)
+	// HasWaiting reports whether a grant in one of some groups matches. It reads this node's copy of the store.
+	HasWaiting(groups []string, matches func(*Waiting) bool) (bool, error)
 }
 
 // Include adds a place, before the first call of any other method. A place must come before those to which it
 // passes its grants on.
 func (s *Service) Include(p Place) { s.places = append(s.places, p) }
 
-func (s *Service) anyWaiting(mayMatch func(record []byte) bool, matches func(*Waiting) bool) (bool, error) {
+func (s *Service) anyWaiting(groups []string, matches func(*Waiting) bool) (bool, error) {
 	for _, place := range s.places {
-		all, err := place.WaitingGrants(mayMatch)
-		if err != nil {
-			return false, err
-		}
-		if slices.ContainsFunc(all, func(w Waiting) bool { return matches(&w) }) {
-			return true, nil
+		if found, err := place.HasWaiting(groups, matches); found || err != nil {
+			return found, err
 		}
 	}
 	return false, nil
@@ -51,14 +65,11 @@ func (s *Service) anyWaiting(mayMatch func(record []byte) bool, matches func(*Wa
 
 // IsAwaited reports whether a waiting grant matches a query.
 func (s *Service) IsAwaited(q model.WaitingGrantQuery) (bool, error) {
-	var texts [][]byte
+	groups := []string{groupOfIntegration(q.AllOf), groupOfUnidentified(q.UnidentifiedOf)}
 	for _, id := range q.IDs {
-		texts = append(texts, base64.StdEncoding.AppendEncode(nil, id))
+		groups = append(groups, groupOfGrant(id))
 	}
-	mayMatch := func(record []byte) bool {
-		return q.AllOf != "" || q.UnidentifiedOf != "" || slices.ContainsFunc(texts, func(text []byte) bool { return bytes.Contains(record, text) })
-	}
-	return s.anyWaiting(mayMatch, func(w *Waiting) bool {
+	return s.anyWaiting(groups, func(w *Waiting) bool {
 		if w.Integration == q.AllOf {
 			return true
 		}
@@ -101,7 +112,8 @@ func (a *admission) revokeRefused(ctx context.Context, g Grant) (isHandedOver bo
 }
 
 func (s *Service) revokeUnlessAwaited(ctx context.Context, g Grant, mayBeHarmed func(*Waiting) bool) (isHandedOver bool, err error) {
-	if isAwaited, err := s.anyWaiting(func([]byte) bool { return true }, mayBeHarmed); isAwaited || err != nil {
+	mayBeSame := []string{groupOfGrant(g.GrantID), groupOfTarget(g.Ref.Tenant, g.Integration)}
+	if isAwaited, err := s.anyWaiting(mayBeSame, mayBeHarmed); isAwaited || err != nil {
 		return false, err
 	}
 	err = s.cfg.Accounts.Discard(ctx, g.Import)

@@ -42,7 +42,7 @@ func (job *Resealing) isOutdated(s Secret) bool {
 // Reseal seals the secrets of all records with the present keys. left is how many records could not be written now.
 func (t *Table[R]) Reseal(ctx context.Context, job Resealing, secrets func(r *R, name string) []Secret) (left int, err error) {
 	var outdated []string
-	err = t.Each(nil, func(name string, r *R) error {
+	err = t.Each(func(name string, r *R) error {
 		if slices.ContainsFunc(secrets(r, name), job.isOutdated) {
 			outdated = append(outdated, name)
 		}

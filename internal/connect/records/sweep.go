@@ -26,7 +26,9 @@ const (
 // Sweep calls settle, which does what is due for waiting grants, and then removes the expired records. It repeats that
 // as long as leads reports that this node has to, and returns when ctx ends. failed gets the errors.
 func (t *Table[R]) Sweep(ctx context.Context, leads func() bool, settle func(context.Context) error, failed func(error)) {
+	t.Index.Build()
 	for retry.Sleep(ctx, SweepEvery) {
+		t.Index.Build() // A snapshot may have discarded it.
 		if !leads() {
 			continue
 		}

@@ -11,14 +11,14 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/index"
 	"github.com/grantd/grantd/internal/time/clock"
 	"github.com/grantd/grantd/internal/time/retry"
 )
 
 // KV is the replicated store, see registry.KV. Methods may be called concurrently.
 type KV interface {
-	Get(key string) (value []byte, rev uint64, err error)
-	Scan(prefix string, fn func(key string, value []byte, rev uint64) error) error
+	index.Source
 	Put(ctx context.Context, key string, expect uint64, value []byte) (rev uint64, err error)
 	PutAndTell(ctx context.Context, key string, expect uint64, value []byte, events []model.Event) (rev uint64, err error)
 	// DeleteAll removes keys in one write, if each has the given revision. Otherwise it removes none and returns
@@ -36,6 +36,8 @@ type Table[R any] struct {
 	NotFound error
 	// Clock keeps a clock that has jumped from expiring records.
 	Clock *clock.Watch
+	// Index has the groups of the records.
+	Index *index.Index
 }
 
 // Load reads a record.
@@ -91,20 +93,47 @@ func (t *Table[R]) Change(ctx context.Context, name string, fn func(*R) (write b
 	return r, written, err
 }
 
-// Each calls fn for the records that can be decoded, in order of their names. Only those are decoded for whose name
-// and JSON mayMatch returns true; it may be nil.
-func (t *Table[R]) Each(mayMatch func(name string, value []byte) bool, fn func(name string, r *R) error) error {
-	return t.KV.Scan(t.Prefix, func(key string, value []byte, _ uint64) error {
-		name := strings.TrimPrefix(key, t.Prefix)
-		if mayMatch != nil && !mayMatch(name, value) {
+// Each calls fn for all records that can be decoded, in order of their names. It is for background work; a request
+// uses [Table.EachIn].
+func (t *Table[R]) Each(fn func(name string, r *R) error) error {
+	return t.KV.Scan(t.Prefix, t.decoding(fn))
+}
+
+// EachIn is [Table.Each] for the records of a group whose names follow after. fn must check each record; see
+// [index.Index.Scan].
+func (t *Table[R]) EachIn(group, after string, fn func(name string, r *R) error) error {
+	return t.Index.Scan(group, after, t.decoding(fn))
+}
+
+var errFound = errors.New("a record matches")
+
+// Any reports whether a record of some groups matches.
+func (t *Table[R]) Any(groups []string, matches func(name string, r *R) bool) (bool, error) {
+	for _, group := range groups {
+		err := t.EachIn(group, "", func(name string, r *R) error {
+			if matches(name, r) {
+				return errFound
+			}
 			return nil
+		})
+		if errors.Is(err, errFound) {
+			return true, nil
 		}
+		if err != nil {
+			return false, err
+		}
+	}
+	return false, nil
+}
+
+func (t *Table[R]) decoding(fn func(name string, r *R) error) func(key string, value []byte, rev uint64) error {
+	return func(key string, value []byte, _ uint64) error {
 		r := new(R)
 		if json.Unmarshal(value, r) != nil {
 			return nil // The sweep removes it.
 		}
-		return fn(name, r)
-	})
+		return fn(strings.TrimPrefix(key, t.Prefix), r)
+	}
 }
 
 const (

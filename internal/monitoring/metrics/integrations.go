@@ -70,7 +70,7 @@ func NewIntegrations(all func() []*integration.Integration) *Integrations {
 }
 
 // Changed must be called after each change of an integration.
-func (m *Integrations) Changed() { m.labels.changed.Store(true) }
+func (m *Integrations) Changed(id string) { m.labels.noteChange(id) }
 
 // Collectors returns all metrics.
 func (m *Integrations) Collectors(n Node) []prometheus.Collector {

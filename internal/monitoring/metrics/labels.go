@@ -42,6 +42,16 @@ func (l *integrationLabels) onGone(fn func(label string)) {
 	l.gone = append(l.gone, fn)
 }
 
+// noteChange has the labels chosen again, unless all are taken by other integrations. Those are older, and stay.
+func (l *integrationLabels) noteChange(id string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	named := *l.named.Load()
+	if _, isNamed := named[id]; isNamed || len(named) < maxLabelled {
+		l.changed.Store(true)
+	}
+}
+
 // of returns the label of an integration.
 func (l *integrationLabels) of(integration string) string {
 	if l.changed.Load() {

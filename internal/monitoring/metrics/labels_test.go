@@ -22,7 +22,7 @@ func TestOnlyTheOldestIntegrationsHaveLabels(t *testing.T) {
 		t.Errorf("labels: %q for the youngest, %q for the oldest", youngest, oldest)
 	}
 	all = all[:maxLabelled] // the oldest is deleted
-	l.changed.Store(true)
+	l.noteChange("crm-200")
 	if youngest, deleted := l.of("crm-0"), l.of("crm-200"); youngest != "crm-0" || deleted != otherIntegrations {
 		t.Errorf("after a deletion: %q for the youngest, %q for the deleted one", youngest, deleted)
 	}

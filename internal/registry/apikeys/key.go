@@ -79,7 +79,7 @@ func NewKeyText(id string) model.Secret {
 }
 
 func (st *Store) checkRoomForKey(tenant string) error {
-	if st.keys.IsFull(MaxKeys, tenant, func(k *keyEntry) string { return k.Tenant }) {
+	if st.keys.IsFull(MaxKeys, tenant) {
 		return model.Invalid("%w: at most %d keys, and half of them for one tenant; delete some that are not used", registry.ErrFull, MaxKeys)
 	}
 	return nil

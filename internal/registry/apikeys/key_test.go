@@ -260,3 +260,24 @@ func TestOlderNodesRefuseKeysWithLimits(t *testing.T) {
 		}
 	}
 }
+
+func TestExpiredKeysAreRemovedFromAmongManyThatWork(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := storestest.Open(t, &registrytest.KV{}, nil)
+		create := func(tenant string, n int, ttl time.Duration) {
+			for range n {
+				k := access.Key{Tenant: tenant, Permissions: []string{wire.PermProxy}, ExpiresAt: time.Now().Add(ttl)}
+				if _, _, err := r.Keys.CreateKey(t.Context(), k); err != nil {
+					t.Fatal(err)
+				}
+			}
+		}
+		create("works", 100, time.Hour)
+		create("expires", 20, time.Minute)
+		time.Sleep(time.Minute)
+		create("new", 20, time.Hour)
+		if expired, working := len(r.Keys.Within("expires")), len(r.Keys.Within("works")); expired > 0 || working != 100 {
+			t.Errorf("%d expired keys and %d others are left", expired, working)
+		}
+	})
+}

@@ -5,12 +5,15 @@ import (
 	"iter"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/grantd/grantd/internal/registry"
 	"github.com/grantd/grantd/internal/registry/access"
+	"github.com/grantd/grantd/internal/registry/index"
 	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/internal/registry/withdrawn"
+	"github.com/grantd/grantd/wire"
 )
 
 // Prefix and the id of an API key name its record.
@@ -31,6 +34,8 @@ type Store struct {
 	keys         registry.Table[keyEntry]
 	declaredKeys sync.Map  // hash -> *keyEntry, for the present and the previous value
 	noKey        *keyEntry // see randomKey
+	// lastChecked is the id of the key after which [Store.dropExpiredKeys] goes on; nil: it begins with the first.
+	lastChecked atomic.Pointer[string]
 	// admin is what the store holds about the admin key. Only rememberAdmin uses it.
 	admin struct {
 		stored  *keyEntry
@@ -41,7 +46,19 @@ type Store struct {
 // New returns a Store. It is empty until the cache starts with its [Store.Kinds]. now returns the time by which
 // keys expire.
 func New(cache *registry.Cache, sealer registry.Sealer, deletions *jobs.Store, now func() time.Time) *Store {
-	return &Store{kv: cache.KV(), cache: cache, sealer: sealer, jobs: deletions, withdrawn: withdrawn.New(cache.KV()), noKey: randomKey(), now: now}
+	st := &Store{kv: cache.KV(), cache: cache, sealer: sealer, jobs: deletions, withdrawn: withdrawn.New(cache.KV()), noKey: randomKey(), now: now}
+	st.keys.GroupsOf = groupsOf
+	return st
+}
+
+// groupExpiring has the keys with an expiry.
+const groupExpiring = "expiring"
+
+func groupsOf(k *keyEntry) []string {
+	if k.ExpiresAt.IsZero() {
+		return []string{index.Tenant(k.Tenant)}
+	}
+	return []string{index.Tenant(k.Tenant), groupExpiring}
 }
 
 // Now returns the time by which keys expire.
@@ -97,22 +114,32 @@ func (st *Store) Key(id string) (*access.Key, bool) {
 }
 
 // All returns all keys, in order of their ids.
-func (st *Store) All() []*access.Key {
+func (st *Store) All() []*access.Key { return st.Within(wire.All) }
+
+// Within returns the keys that belong to a tenant alone, in order of their ids. For wire.All it returns all keys.
+func (st *Store) Within(tenant string) []*access.Key {
 	var all []*access.Key
-	for k := range st.keys.Values() {
+	for k := range st.entriesWithin(tenant) {
 		all = append(all, &k.Key)
 	}
 	slices.SortFunc(all, func(a, b *access.Key) int { return cmp.Compare(a.ID, b.ID) })
 	return all
 }
 
-// KeysNamed returns the keys that have a name, in no order. No key has the empty name.
-func (st *Store) KeysNamed(name string) iter.Seq[*access.Key] {
+func (st *Store) entriesWithin(tenant string) iter.Seq[*keyEntry] {
+	if tenant == wire.All {
+		return st.keys.Values()
+	}
+	return st.keys.In(index.Tenant(tenant))
+}
+
+// KeysNamed returns the keys that have a tenant and a name. No key has the empty name.
+func (st *Store) KeysNamed(tenant, name string) iter.Seq[*access.Key] {
 	return func(yield func(*access.Key) bool) {
 		if name == "" {
 			return
 		}
-		for k := range st.keys.Values() {
+		for k := range st.keys.In(index.Tenant(tenant)) {
 			if k.Name == name && !yield(&k.Key) {
 				return
 			}
@@ -121,9 +148,10 @@ func (st *Store) KeysNamed(name string) iter.Seq[*access.Key] {
 }
 
 // WorkingValues returns a key for each present value, and for each previous one during its overlap, the oldest first.
-func (st *Store) WorkingValues() (all []*access.Key) {
+// It covers the keys of [Store.Within].
+func (st *Store) WorkingValues(tenant string) (all []*access.Key) {
 	now := time.Now()
-	for k := range st.keys.Values() {
+	for k := range st.entriesWithin(tenant) {
 		for _, v := range k.values() {
 			if !v.ByPrevious || v.works(now) {
 				all = append(all, &v.Key)

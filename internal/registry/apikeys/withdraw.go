@@ -3,10 +3,12 @@ package apikeys
 import (
 	"context"
 	"errors"
+	"iter"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/access"
+	"github.com/grantd/grantd/internal/registry/index"
 	"github.com/grantd/grantd/internal/registry/managed"
 	"github.com/grantd/grantd/internal/registry/withdrawn"
 	"github.com/grantd/grantd/wire"
@@ -146,6 +148,8 @@ const (
 	// dropAtOnce is how many expired keys are removed when a new key is made. More than one
 	// keeps them from piling up; few keep the request fast.
 	dropAtOnce = 4
+	// checkAtOnce is how many keys are looked at for that, unless there is no room for the new one.
+	checkAtOnce = 16
 	// keepForLinks is longer than any link can connect an account. A key that can make links is kept for
 	// that long after its expiry, because its links stop working when its record is gone.
 	keepForLinks = 25 * time.Hour
@@ -157,7 +161,7 @@ func (st *Store) dropExpiredKeys(ctx context.Context, tenant string) {
 	now := st.now()
 	left := dropAtOnce
 	needsRoom := st.checkRoomForKey(tenant) != nil
-	for k := range st.keys.Values() {
+	for k := range st.keysToCheck(needsRoom) {
 		if !k.Expired(now) {
 			continue
 		}
@@ -172,13 +176,34 @@ func (st *Store) dropExpiredKeys(ctx context.Context, tenant string) {
 	}
 }
 
+// keysToCheck returns the next few keys that have an expiry, or all keys. Successive calls go round.
+func (st *Store) keysToCheck(all bool) iter.Seq[*keyEntry] {
+	if all {
+		return st.keys.Values()
+	}
+	return func(yield func(*keyEntry) bool) {
+		after, checked := "", 0
+		if last := st.lastChecked.Swap(nil); last != nil {
+			after = *last
+		}
+		for k := range st.keys.After(groupExpiring, after) {
+			checked++
+			if !yield(k) {
+				st.lastChecked.Store(&after) // More keys may have expired here.
+				return
+			}
+			if checked == checkAtOnce {
+				st.lastChecked.Store(new(k.ID))
+				return
+			}
+		}
+	}
+}
+
 // DeleteTenantKeys deletes the API keys that belong to a tenant alone. It goes on after a failure.
 func (st *Store) DeleteTenantKeys(ctx context.Context, tenant string) error {
 	var errs []error
-	for _, k := range st.All() {
-		if k.Tenant != tenant {
-			continue
-		}
+	for k := range st.keys.In(index.Tenant(tenant)) {
 		if err := st.DeleteKey(ctx, k.ID); !errors.Is(err, model.ErrNotFound) {
 			errs = append(errs, err)
 		}
@@ -188,8 +213,8 @@ func (st *Store) DeleteTenantKeys(ctx context.Context, tenant string) error {
 
 // DeleteUserKeys deletes the API keys of a user.
 func (st *Store) DeleteUserKeys(ctx context.Context, tenant, user string) error {
-	for _, k := range st.All() {
-		if k.Tenant != tenant || k.User != user {
+	for k := range st.keys.In(index.Tenant(tenant)) {
+		if k.User != user {
 			continue
 		}
 		if err := st.DeleteKey(ctx, k.ID); err != nil && !errors.Is(err, model.ErrNotFound) {

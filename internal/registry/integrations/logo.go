@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
-	"slices"
 
 	"github.com/grantd/grantd/internal/input/picture"
 	"github.com/grantd/grantd/internal/integration"
@@ -34,7 +33,7 @@ func (st *Store) PutLogo(ctx context.Context, id string, file []byte) (*integrat
 	if !ok {
 		return nil, model.ErrNotFound
 	}
-	if in.Logo.Name == "" && len(slices.DeleteFunc(st.All(), func(other *integration.Integration) bool { return other.Logo.Name == "" })) >= MaxLogos {
+	if in.Logo.Name == "" && st.integrations.Count(groupLogos) >= MaxLogos {
 		return nil, model.Invalid("%w: %d integrations have an uploaded logo; remove one, or host this one yourself and set logo_url", registry.ErrFull, MaxLogos)
 	}
 	small, err := picture.Thumbnail(file, logoSide)

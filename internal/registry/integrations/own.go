@@ -9,6 +9,7 @@ import (
 
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/index"
 )
 
 // prefixOwnIntegration begins the keys of tenants' own integrations, see [model.OwnIntegration]. Nodes of
@@ -38,7 +39,7 @@ func (st *Store) IntegrationFor(tenant, name string) (*integration.Integration, 
 // IntegrationsFor returns what [Store.IntegrationFor] returns for each name, in order of the names.
 func (st *Store) IntegrationsFor(tenant string) []*integration.Integration {
 	byName := make(map[string]*integration.Integration)
-	for _, in := range st.All() { // a name comes before the ids that begin with it
+	for _, in := range st.Serving(tenant) { // a name comes before the ids that begin with it
 		if name, _ := model.SplitIntegration(in.ID); model.IntegrationServes(in.ID, tenant) {
 			byName[name] = in
 		}
@@ -52,16 +53,13 @@ func (st *Store) IntegrationsFor(tenant string) []*integration.Integration {
 
 // HasOwnIntegrations reports whether a tenant has an integration of its own.
 func (st *Store) HasOwnIntegrations(tenant string) bool {
-	return slices.ContainsFunc(st.All(), func(in *integration.Integration) bool {
-		_, owner := model.SplitIntegration(in.ID)
-		return owner == tenant
-	})
+	return st.integrations.Count(index.Tenant(tenant)) > 0
 }
 
 // DeleteOwnIntegrations deletes the integrations of a tenant whose accounts have all been removed. No grant
 // waits for its revocation then, so the copies of deleted integrations go too, with their secrets.
 func (st *Store) DeleteOwnIntegrations(ctx context.Context, tenant string) error {
-	live, err := st.ownedBy(tenant, prefixOwnIntegration)
+	live, err := ownedBy(tenant, st.own, prefixOwnIntegration)
 	if err != nil {
 		return err
 	}
@@ -70,19 +68,29 @@ func (st *Store) DeleteOwnIntegrations(ctx context.Context, tenant string) error
 			return err
 		}
 	}
-	retired, err := st.ownedBy(tenant, PrefixRetired)
+	retired, err := ownedBy(tenant, st.retired, PrefixRetired)
 	for key, rev := range retired {
 		err = errors.Join(err, st.kv.Delete(ctx, key, rev))
 	}
 	return err
 }
 
+// ownerIn returns the tenant of the integration with whose id the name of a record begins. It is empty for a common one.
+func ownerIn(name string) string {
+	id, _, _ := strings.Cut(name, "/")
+	_, owner := model.SplitIntegration(id)
+	return owner
+}
+
+func entryOfOwner(name string, _ []byte) index.Entry {
+	return index.Entry{Groups: []string{index.Tenant(ownerIn(name))}, Weight: 1}
+}
+
 // ownedBy returns the revisions of the keys in which the id of one of a tenant's integrations follows a prefix.
-func (st *Store) ownedBy(tenant, prefix string) (map[string]uint64, error) {
+func ownedBy(tenant string, records *index.Index, prefix string) (map[string]uint64, error) {
 	found := make(map[string]uint64)
-	err := st.kv.Scan(prefix, func(key string, _ []byte, rev uint64) error {
-		id, _, _ := strings.Cut(strings.TrimPrefix(key, prefix), "/")
-		if _, owner := model.SplitIntegration(id); owner != "" && owner == tenant {
+	err := records.Scan(index.Tenant(tenant), "", func(key string, _ []byte, rev uint64) error {
+		if owner := ownerIn(strings.TrimPrefix(key, prefix)); owner != "" && owner == tenant {
 			found[key] = rev
 		}
 		return nil

@@ -125,13 +125,10 @@ func (st *Store) LastIntegration(id string) (*integration.Integration, error) {
 // checkRoom returns an error if no further integration can be made. Deleted ones that are
 // still kept count as well.
 func (st *Store) checkRoom() error {
-	n := st.integrations.Len()
-	err := st.kv.Scan(PrefixRetired, func(string, []byte, uint64) error {
-		n++
-		return nil
-	})
-	if err == nil && n >= MaxIntegrations {
-		return model.Invalid("%w: at most %d integrations, including those deleted in the last day; delete some that are not used", registry.ErrFull, MaxIntegrations)
+	deleted, err := st.retired.Weight()
+	if existing := int(st.integrations.Len()); err == nil && existing+deleted >= MaxIntegrations {
+		return model.Invalid("%w: at most %d integrations, including tenants' own and deleted ones; %d exist, and %d deleted ones count for about a day. "+
+			"Delete some that are not used, and try again a day later", registry.ErrFull, MaxIntegrations, existing, deleted)
 	}
 	return err
 }

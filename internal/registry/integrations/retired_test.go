@@ -3,6 +3,7 @@ package integrations_test
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -141,12 +142,20 @@ func TestFailedDeletionCanBeRepeated(t *testing.T) {
 // every node.
 func TestDeletedIntegrationsCountForADay(t *testing.T) {
 	kv := &registrytest.KV{}
-	for i := range integrations.MaxIntegrations {
+	for i := range integrations.MaxIntegrations - 1 {
 		if _, err := kv.Put(t.Context(), fmt.Sprintf("retired/crm/%d", i), 0, []byte(`{}`)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if _, _, err := storestest.Open(t, kv, nil).Integrations.PutIntegration(t.Context(), "crm", storestest.IntegrationSpec(), model.Secret{}); !errors.Is(err, registry.ErrFull) {
-		t.Error(err)
+	all := storestest.Open(t, kv, nil).Integrations
+	put := func(id string) error {
+		_, _, err := all.PutIntegration(t.Context(), id, storestest.IntegrationSpec(), model.NewSecret("secret"))
+		return err
+	}
+	if err := errors.Join(put("crm"), put("crm")); err != nil {
+		t.Errorf("the last place, and a change of its integration: %v", err)
+	}
+	if err := put("crm~acme"); !errors.Is(err, registry.ErrFull) || !strings.Contains(err.Error(), "1 exist, and 9999 deleted") {
+		t.Errorf("one too many: %v", err)
 	}
 }

@@ -8,10 +8,13 @@ import (
 
 	"github.com/grantd/grantd/internal/catalog/loader"
 	"github.com/grantd/grantd/internal/integration"
+	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/internal/registry"
 	"github.com/grantd/grantd/internal/registry/grantkey"
+	"github.com/grantd/grantd/internal/registry/index"
 	"github.com/grantd/grantd/internal/time/clock"
+	"github.com/grantd/grantd/wire"
 )
 
 // Prefixes of the keys of integrations and providers.
@@ -59,13 +62,15 @@ type Store struct {
 
 	integrations registry.Table[integration.Integration]
 	providers    registry.Table[provider] // those defined by the API
+	// own and retired find a tenant's records in the store, also those that cannot be decoded.
+	own, retired *index.Index
 	// revisions are those of the integrations in memory. Only the goroutine that follows changes uses them.
 	revisions map[string]uint64
 }
 
 // New returns a Store. It is empty until the cache starts with its [Store.Kinds].
 func New(c Config) *Store {
-	return &Store{
+	st := &Store{
 		kv:        c.Cache.KV(),
 		cache:     c.Cache,
 		catalog:   c.Catalog,
@@ -76,8 +81,27 @@ func New(c Config) *Store {
 		clock:     clock.New(),
 		changed:   c.Changed,
 		left:      c.ClientLeft,
+		own:       index.New(c.Cache.KV(), prefixOwnIntegration, entryOfOwner),
+		retired:   index.New(c.Cache.KV(), PrefixRetired, entryOfOwner),
 		revisions: make(map[string]uint64),
 	}
+	st.integrations.GroupsOf = groupsOf
+	return st
+}
+
+// groupLogos has the integrations with an uploaded logo.
+const groupLogos = "logos"
+
+func groupOfClient(clientID string) string { return "client " + clientID }
+
+// groupsOf counts the common integrations as those of the empty tenant.
+func groupsOf(in *integration.Integration) []string {
+	_, owner := model.SplitIntegration(in.ID)
+	groups := []string{index.Tenant(owner), groupOfClient(in.ClientID)}
+	if in.Logo.Name != "" {
+		groups = append(groups, groupLogos)
+	}
+	return groups
 }
 
 // Kinds returns the records that the store keeps in memory. Providers come first, because integrations depend
@@ -97,13 +121,33 @@ func (st *Store) Integration(id string) (*integration.Integration, bool) {
 
 // All returns all integrations, in order of their ids.
 func (st *Store) All() []*integration.Integration {
-	return slices.SortedFunc(st.integrations.Values(), func(a, b *integration.Integration) int { return strings.Compare(a.ID, b.ID) })
+	return slices.SortedFunc(st.integrations.Values(), compareIDs)
+}
+
+func compareIDs(a, b *integration.Integration) int { return strings.Compare(a.ID, b.ID) }
+
+// Serving returns the common integrations and a tenant's own, in order of their ids. For wire.All it returns all.
+func (st *Store) Serving(tenant string) []*integration.Integration {
+	if tenant == wire.All {
+		return st.All()
+	}
+	all := slices.Collect(st.integrations.In(index.Tenant("")))
+	if tenant != "" {
+		all = slices.AppendSeq(all, st.integrations.In(index.Tenant(tenant)))
+		slices.SortFunc(all, compareIDs)
+	}
+	return all
+}
+
+// WithClient returns the integrations that have a client id, in order of their ids.
+func (st *Store) WithClient(clientID string) []*integration.Integration {
+	return slices.Collect(st.integrations.In(groupOfClient(clientID)))
 }
 
 // NotifiedAtCallback returns the integrations of an OAuth client whose provider sends notices to the redirect URI.
 func (st *Store) NotifiedAtCallback(clientID string) (found []*integration.Integration) {
-	for in := range st.integrations.Values() {
-		if in.Entry.WebhookAtCallback && in.ClientID == clientID {
+	for _, in := range st.WithClient(clientID) {
+		if in.Entry.WebhookAtCallback {
 			found = append(found, in)
 		}
 	}

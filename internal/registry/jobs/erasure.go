@@ -2,7 +2,6 @@ package jobs
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -58,24 +57,6 @@ func (j *Job) Remains() []wire.Remainder {
 		events,
 		wire.Remainder{Where: wire.RemainsInRecord, What: "The id of what was deleted, with times and counts."},
 	)
-}
-
-// UnerasedDeletions returns up to limit deletions that were done while a node could not erase their copies. It reads
-// the records of all deletions.
-func (st *Store) UnerasedDeletions(limit int) (found []Job, err error) {
-	for _, prefix := range []string{prefixDeletion, prefixDeletedUser} {
-		err = errors.Join(err, st.KV.Scan(prefix, func(key string, value []byte, _ uint64) error {
-			if len(found) == limit {
-				return nil
-			}
-			j, err := decodeJob(key, value)
-			if j.Stage == StageDone && j.Erasure.At.IsZero() {
-				found = append(found, j)
-			}
-			return err
-		}))
-	}
-	return found, err
 }
 
 // ForgetDeletedUsers removes the records of the users that were deleted before their tenant. The tenant's record

@@ -19,8 +19,7 @@ const (
 	prefixRevocation = "revocation/" // of many accounts
 	prefixDeletion   = "deletion/"   // of tenants
 
-	// The deletion of a user moves from the first of these prefixes to the second when it is done. There can be
-	// very many, and every step of a job reads those that are under way.
+	// The deletion of a user moves from the first of these prefixes to the second when it is done.
 	prefixUserDeletion = "user-deletion/"
 	prefixDeletedUser  = "deleted-user/"
 )

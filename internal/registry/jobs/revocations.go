@@ -1,6 +1,7 @@
 package jobs
 
 import (
+	"maps"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
@@ -10,17 +11,38 @@ import (
 // Revocations has the time of the last mass revocation of each selection of a tenant and an integration.
 type Revocations map[[2]string]time.Time
 
-// Revocations reads the times of the mass revocations.
-func (st *Store) Revocations() (Revocations, error) {
-	all := Revocations{}
-	err := st.KV.Scan(prefixRevocation, func(key string, value []byte, _ uint64) error {
-		j, err := decodeJob(key, value)
-		if selection := [2]string{j.Tenant, j.Integration}; j.AskedAt.After(all[selection]) {
-			all[selection] = j.AskedAt
-		}
-		return err
+// Revocations returns the times of the mass revocations. The result must not be changed.
+func (st *Store) Revocations() (all Revocations, err error) {
+	err = st.lastRevocations.Read(func(last *lastRevocations) {
+		last.isShared = true
+		all = last.times
 	})
 	return all, err
+}
+
+// lastRevocations is the state behind [Store.Revocations]. Its times only grow, because the last revocation of a
+// selection is never removed.
+type lastRevocations struct {
+	times    Revocations
+	isShared bool // A reader has times, so a change needs a copy.
+}
+
+func (last *lastRevocations) apply(id string, value []byte, rev uint64) error {
+	if rev == 0 {
+		return nil
+	}
+	j, err := decodeJob(prefixRevocation+id, value)
+	selection := [2]string{j.Tenant, j.Integration}
+	if err != nil || !j.AskedAt.After(last.times[selection]) {
+		return err
+	}
+	if last.isShared || last.times == nil {
+		times := make(Revocations, len(last.times)+1)
+		maps.Copy(times, last.times)
+		*last = lastRevocations{times: times}
+	}
+	last.times[selection] = j.AskedAt
+	return nil
 }
 
 // Last returns the time of the last revocation that covers an account. It is zero if there has been none.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry"
+	"github.com/grantd/grantd/internal/registry/index"
 	"github.com/grantd/grantd/internal/registry/signing"
 )
 
@@ -19,12 +20,20 @@ type Store struct {
 	cache   *registry.Cache
 	signing *signing.Store
 	closing atomic.Pointer[map[string]struct{}] // tenants that are being deleted; nil: none
+
+	// indexes find the few jobs that need work among the many that are done, by the prefix of their keys.
+	indexes         map[string]*index.Index
+	lastRevocations *index.View[lastRevocations]
 }
 
 // New returns a Store that signs receipts with keys. It knows no closing tenant until the cache starts with its
 // [Store.Kinds].
 func New(cache *registry.Cache, keys *signing.Store) *Store {
-	return &Store{Records: Records{KV: cache.KV()}, cache: cache, signing: keys}
+	kv := cache.KV()
+	return &Store{
+		Records: Records{KV: kv}, cache: cache, signing: keys,
+		indexes: newIndexes(kv), lastRevocations: index.NewView(kv, prefixRevocation, (*lastRevocations).apply),
+	}
 }
 
 // Kinds returns the records that the store keeps in memory.
@@ -37,7 +46,7 @@ func (st *Store) Kinds() []registry.Kind {
 // connected since. So are deletions: backup copies may be older than they are.
 const maxSuperseded = 100
 
-// keyJobsAsked is written before the jobs are read for a decision; see [Store.CurrentJobs].
+// keyJobsAsked is written before the jobs are read for a decision; see [Store.CurrentRevocations].
 const keyJobsAsked = registry.PrefixSetting + "jobs_asked"
 
 // ErrDeletedBefore means that a deletion was refused, because the tenant or the user was deleted before
@@ -50,11 +59,14 @@ func (st *Store) StartJob(ctx context.Context, j Job) (_ Job, created bool, err 
 	if j.Deletes() {
 		return st.StartDeletion(ctx, j, true)
 	}
-	all, err := st.All()
+	all, err := st.MassRevocations()
+	if err == nil {
+		all, err = st.WithoutFormerTenants(all)
+	}
 	if err != nil {
 		return Job{}, false, err
 	}
-	for _, o := range slices.Backward(WithoutFormerTenants(all)) {
+	for _, o := range slices.Backward(all) {
 		if o.isJoinedBy(&j) {
 			o, err = st.JoinJob(ctx, o, j.Open)
 			return o, false, err
@@ -64,21 +76,24 @@ func (st *Store) StartJob(ctx context.Context, j Job) (_ Job, created bool, err 
 	return j, err == nil, err
 }
 
-// WithoutFormerTenants returns the jobs except for the mass revocations of tenants that have been deleted since.
+// WithoutFormerTenants returns mass revocations except for those of tenants that have been deleted since.
 // Those say nothing about a later tenant of the same id.
-func WithoutFormerTenants(jobs []Job) []Job {
-	deletedAt := make(map[string]time.Time)
-	for _, j := range jobs {
-		if j.Deletes() && j.User == "" {
-			deletedAt[j.Tenant] = j.DoneAt
+func (st *Store) WithoutFormerTenants(revocations []Job) (kept []Job, err error) {
+	for _, j := range revocations {
+		deletedAt, err := st.DeletedAt(j.Tenant)
+		if err != nil {
+			return nil, err
+		}
+		if !j.AskedAt.Before(deletedAt) {
+			kept = append(kept, j)
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(jobs), func(j Job) bool { return !j.Deletes() && j.AskedAt.Before(deletedAt[j.Tenant]) })
+	return kept, nil
 }
 
 // AddRevocation stores a new mass revocation, whichever others there are.
 func (st *Store) AddRevocation(ctx context.Context, j Job) (Job, error) {
-	all, err := st.All()
+	all, err := st.MassRevocations()
 	if err != nil {
 		return Job{}, err
 	}
@@ -140,9 +155,6 @@ func (st *Store) forgetJobs(ctx context.Context, all []Job) {
 	later := make(map[[2]string]bool)
 	superseded := 0
 	for _, j := range slices.Backward(all) {
-		if j.Deletes() {
-			continue
-		}
 		selection := [2]string{j.Tenant, j.Integration}
 		if later[selection] && j.Stage == StageDone && !j.IsOpen() {
 			superseded++
@@ -154,10 +166,10 @@ func (st *Store) forgetJobs(ctx context.Context, all []Job) {
 	}
 }
 
-// CurrentJobs is like [Store.All], but returns every job that any node had stored before the
-// call. This node's copy may be behind, and then a missing record proves nothing. So CurrentJobs
+// CurrentRevocations is like [Store.MassRevocations], but returns every one that any node had stored before the
+// call. This node's copy may be behind, and then a missing record proves nothing. So CurrentRevocations
 // first makes a write, after which the copy shows all earlier ones.
-func (st *Store) CurrentJobs(ctx context.Context) ([]Job, error) {
+func (st *Store) CurrentRevocations(ctx context.Context) ([]Job, error) {
 	err := registry.RetryConflicts(ctx, func() error {
 		_, rev, err := st.KV.Get(keyJobsAsked)
 		if err == nil || errors.Is(err, model.ErrNotFound) {
@@ -168,21 +180,22 @@ func (st *Store) CurrentJobs(ctx context.Context) ([]Job, error) {
 	if err != nil {
 		return nil, err
 	}
-	return st.All()
+	return st.MassRevocations()
 }
 
-// All returns all jobs, in the order in which they were asked for. That includes those that are done,
-// except for deletions of users.
-func (st *Store) All() (all []Job, err error) {
-	for _, prefix := range []string{prefixRevocation, prefixDeletion, prefixUserDeletion} {
-		err = errors.Join(err, st.KV.Scan(prefix, func(key string, value []byte, _ uint64) error {
-			j, err := decodeJob(key, value)
-			all = append(all, j)
-			return err
-		}))
-	}
-	slices.SortStableFunc(all, func(a, b Job) int { return a.AskedAt.Compare(b.AskedAt) })
+// MassRevocations returns the mass revocations, also those that are done, in the order in which they were asked for.
+func (st *Store) MassRevocations() (all []Job, err error) {
+	err = st.KV.Scan(prefixRevocation, func(key string, value []byte, _ uint64) error {
+		j, err := decodeJob(key, value)
+		all = append(all, j)
+		return err
+	})
+	sortByAge(all)
 	return all, err
+}
+
+func sortByAge(all []Job) {
+	slices.SortStableFunc(all, func(a, b Job) int { return a.AskedAt.Compare(b.AskedAt) })
 }
 
 // MassRevocation returns a job by its id, or model.ErrNotFound.

@@ -31,7 +31,7 @@ func TestReceiptOfAUserDeletesOnlyThatUserAgain(t *testing.T) {
 	if err == nil {
 		_, err = r.Jobs.ChangeJob(ctx, job, func(j *jobs.Job) { j.Stage, j.DoneAt = jobs.StageDone, asked })
 	}
-	running, failed := r.Jobs.All()
+	running, failed := r.Jobs.Running()
 	if err != nil || failed != nil || len(running) != 0 {
 		t.Fatalf("jobs %+v, %v, %v", running, err, failed)
 	}

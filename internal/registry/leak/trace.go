@@ -2,12 +2,14 @@
 package leak
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/internal/registry/apikeys"
 	"github.com/grantd/grantd/internal/registry/webhooks"
+	"github.com/grantd/grantd/wire"
 )
 
 // Suspect selects the uses of an API key, or of a person's session, that may have been a stranger's.
@@ -17,6 +19,8 @@ type Suspect struct {
 	Since time.Time
 	// OnlyPrevious leaves out what was done with the key's present value.
 	OnlyPrevious bool
+	// Tenant is that of the key, if it is known. A key can make keys and webhooks only for its own tenant.
+	Tenant string
 }
 
 // Trace says what comes from a suspect, directly or through keys.
@@ -53,14 +57,15 @@ func (t *Trace) Update() {
 	t.Keys = nil
 	t.Webhooks = nil
 	found := make(map[string]bool)
-	for _, k := range t.keys.WorkingValues() {
+	tenant := cmp.Or(t.suspect.Tenant, wire.All)
+	for _, k := range t.keys.WorkingValues(tenant) {
 		if !t.isOwnKey(k.ID) && !found[k.ID] && t.Follow(k.Origin) {
 			found[k.ID] = true
 			t.AddKey(k.ID, k.Origin.Maker().At)
 			t.Keys = append(t.Keys, Traced[*access.Key]{k, k.Origin})
 		}
 	}
-	for _, w := range t.webhooks.All() {
+	for _, w := range t.webhooks.Within(tenant) {
 		origins := w.Origins(time.Now())
 		if i := slices.IndexFunc(origins, t.Follow); i >= 0 {
 			t.Webhooks = append(t.Webhooks, Traced[*webhooks.Webhook]{w, origins[i]})

@@ -77,7 +77,7 @@ func (o *Offboarding) toErase(caughtUp *bool) (batch []jobs.Job, err error) {
 		}
 		*caughtUp = len(batch) == 0
 	}
-	all, err := o.Jobs.All()
+	all, err := o.Jobs.Running()
 	for _, j := range all {
 		if j.Emptied && j.Stage == jobs.StageRemoving && len(batch) < erasedAtOnce {
 			batch = append(batch, j)

@@ -138,15 +138,8 @@ func (o *Offboarding) exists(ctx context.Context, tenant string) (bool, error) {
 	if isExchanging, err := o.IsExchanging(ctx, tenant, ""); isExchanging || err != nil {
 		return isExchanging, err
 	}
-	for _, k := range o.Owned.APIKeys.All() {
-		if k.Tenant == tenant {
-			return true, nil
-		}
-	}
-	for _, w := range o.Owned.Webhooks.All() {
-		if w.Tenant == tenant {
-			return true, nil
-		}
+	if len(o.Owned.APIKeys.Within(tenant)) > 0 || len(o.Owned.Webhooks.Within(tenant)) > 0 {
+		return true, nil
 	}
 	if o.Owned.Integrations.HasOwnIntegrations(tenant) {
 		return true, nil
@@ -166,8 +159,8 @@ func (o *Offboarding) userExists(ctx context.Context, j jobs.Job) (bool, error) 
 	if isExchanging, err := o.IsExchanging(ctx, j.Tenant, j.User); isExchanging || err != nil {
 		return isExchanging, err
 	}
-	for _, k := range o.Owned.APIKeys.All() {
-		if k.Tenant == j.Tenant && k.User == j.User {
+	for _, k := range o.Owned.APIKeys.Within(j.Tenant) {
+		if k.User == j.User {
 			return true, nil
 		}
 	}

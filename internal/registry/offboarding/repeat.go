@@ -17,7 +17,7 @@ var ErrConnectedSince = errors.New("accounts were connected since an earlier rev
 
 // earlier returns the mass revocations whose later grants a request must leave alone, oldest first.
 func (o *Offboarding) earlier(ctx context.Context, r Revocation) ([]jobs.Job, error) {
-	all, err := o.Jobs.CurrentJobs(ctx)
+	all, err := o.Jobs.CurrentRevocations(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -28,7 +28,7 @@ func (o *Offboarding) earlier(ctx context.Context, r Revocation) ([]jobs.Job, er
 		}
 		all = all[at+1:]
 	}
-	return slices.DeleteFunc(jobs.WithoutFormerTenants(all), func(j jobs.Job) bool { return j.Deletes() }), nil
+	return o.Jobs.WithoutFormerTenants(all)
 }
 
 // revokeGuarded starts j unless that would revoke a grant that was given since an earlier revocation.

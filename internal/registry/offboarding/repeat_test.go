@@ -88,7 +88,7 @@ func TestRevocationIsRememberedAfterManyOthers(t *testing.T) {
 	if j, created, err := o.Revoke(t.Context(), Revocation{Tenant: "acme", Repeat: KeepLaterGrants}); created || j.ID != first || err != nil {
 		t.Errorf("the first revocation is forgotten: %+v, %v", j, err)
 	}
-	if all, err := o.Jobs.All(); len(all) >= 1+tenants+repeats || err != nil {
+	if all, err := o.Jobs.MassRevocations(); len(all) >= 1+tenants+repeats || err != nil {
 		t.Errorf("%d jobs are kept, so none that is superseded was forgotten: %v", len(all), err)
 	}
 }

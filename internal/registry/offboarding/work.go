@@ -74,7 +74,7 @@ func (o *Offboarding) Run(ctx context.Context) {
 // round makes a step of each job that has something to do, so that no job waits for another. It
 // returns when the next step is due; zero: there is no job.
 func (o *Offboarding) round(ctx context.Context, known map[string]*work) (next time.Time) {
-	all, err := o.Jobs.All()
+	all, err := o.Jobs.Running()
 	if err != nil {
 		o.Logger.Error("jobs that end grants could not be read", "err", err)
 		return time.Now().Add(retryPause)
@@ -83,7 +83,7 @@ func (o *Offboarding) round(ctx context.Context, known map[string]*work) (next t
 	defer maps.DeleteFunc(known, func(name string, _ *work) bool { return !running[name] })
 	for _, j := range all {
 		name := j.ID + "/" + j.Tenant + "/" + j.User
-		if j.Stage == jobs.StageDone || j.Emptied {
+		if j.Emptied {
 			continue
 		}
 		running[name] = true

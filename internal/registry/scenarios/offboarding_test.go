@@ -89,7 +89,7 @@ func TestMassRevocationLeavesNoGrantAlive(t *testing.T) {
 		<-ids
 		<-ids
 		job := func(at string) (jobs.Job, error) {
-			all, err := c.Core(at).Registry.Jobs.All()
+			all, err := c.Core(at).Registry.Jobs.MassRevocations()
 			if len(all) == 0 || err != nil {
 				return jobs.Job{}, errors.Join(err, model.ErrNotFound)
 			}
@@ -107,7 +107,7 @@ func TestMassRevocationLeavesNoGrantAlive(t *testing.T) {
 			}
 		}
 		connectAgain(t, c, "n3", nodetest.Ref(5))
-		all, err := c.Core("n3").Registry.Jobs.All()
+		all, err := c.Core("n3").Registry.Jobs.MassRevocations()
 		if err != nil || len(all) > 3 {
 			t.Fatalf("%d jobs, %v", len(all), err)
 		}
@@ -151,7 +151,7 @@ func TestNodeThatMissedARevocationDoesNotRepeatIt(t *testing.T) {
 		if j, _, err := c.Core("n3").Offboarding.Revoke(nodetest.Within(t, 10*time.Second), request); err == nil {
 			t.Errorf("a node that is cut off answers %+v", j)
 		}
-		if all, err := c.Core("n3").Registry.Jobs.All(); len(all) > 0 || err != nil {
+		if all, err := c.Core("n3").Registry.Jobs.MassRevocations(); len(all) > 0 || err != nil {
 			t.Fatalf("the node has not missed the revocation: %v", err)
 		}
 		for _, other := range []string{"n1", "n2"} {

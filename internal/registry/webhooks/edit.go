@@ -42,7 +42,7 @@ func (st *Store) PutWebhook(ctx context.Context, id string, spec Spec, given, fr
 		secret := given
 		w := &Webhook{Spec: spec, ID: id, Version: 1, Since: now, CreatedAt: now, UpdatedAt: now, incarnation: model.NewID()}
 		if created = old == nil; created {
-			if st.webhooks.IsFull(MaxWebhooks, spec.Tenant, func(w *Webhook) string { return w.Tenant }) {
+			if st.webhooks.IsFull(MaxWebhooks, spec.Tenant) {
 				return nil, model.Invalid("%w: at most %d webhooks, and half of them for one tenant; delete some that are not used", registry.ErrFull, MaxWebhooks)
 			}
 			if secret.IsZero() {

@@ -12,8 +12,11 @@ import (
 	"github.com/grantd/grantd/internal/events/delivery"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry"
+	"github.com/grantd/grantd/internal/registry/index"
 	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/internal/registry/withdrawn"
+	"github.com/grantd/grantd/internal/scancount"
+	"github.com/grantd/grantd/wire"
 )
 
 // Prefix and [Webhook.Name] name the record of a webhook.
@@ -36,7 +39,9 @@ type Store struct {
 
 // New returns a Store. It is empty until the cache starts with its [Store.Kinds].
 func New(cache *registry.Cache, sealer registry.Sealer, deletions *jobs.Store) *Store {
-	return &Store{kv: cache.KV(), cache: cache, sealer: sealer, jobs: deletions, withdrawn: withdrawn.New(cache.KV())}
+	st := &Store{kv: cache.KV(), cache: cache, sealer: sealer, jobs: deletions, withdrawn: withdrawn.New(cache.KV())}
+	st.webhooks.GroupsOf = func(w *Webhook) []string { return []string{index.Tenant(w.Tenant)} }
+	return st
 }
 
 // Kinds returns the records that the store keeps in memory.
@@ -54,6 +59,14 @@ func (st *Store) All() []*Webhook {
 	return slices.SortedFunc(st.webhooks.Values(), func(a, b *Webhook) int { return strings.Compare(a.Name(), b.Name()) })
 }
 
+// Within returns the webhooks of a tenant, in order of their names. For wire.All it returns all webhooks.
+func (st *Store) Within(tenant string) []*Webhook {
+	if tenant == wire.All {
+		return st.All()
+	}
+	return slices.Collect(st.webhooks.In(index.Tenant(tenant)))
+}
+
 // endpoints are the webhooks in the form that deliveries need. Reading them takes no lock.
 type endpoints struct {
 	all            atomic.Pointer[[]*delivery.Endpoint]
@@ -66,6 +79,7 @@ type endpoints struct {
 // slice nor its elements are ever changed. Endpoints does not block.
 func (st *Store) Endpoints() []*delivery.Endpoint {
 	if all := st.endpoints.all.Load(); all != nil {
+		scancount.Add(len(*all))
 		return *all
 	}
 	return nil
@@ -98,7 +112,14 @@ func (st *Store) WantsRefreshEvents(ref model.Ref, integration string) bool {
 		return false
 	}
 	e := &model.Event{Type: model.EventRefreshed, Ref: ref, Integration: integration}
-	return slices.ContainsFunc(st.Endpoints(), func(p *delivery.Endpoint) bool { return p.Enabled && p.Wants(e) })
+	for _, tenant := range []string{"", ref.Tenant} {
+		for w := range st.webhooks.In(index.Tenant(tenant)) {
+			if w.Enabled && w.endpoint.Wants(e) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // rememberWebhook copies a webhook to memory; rev 0: it was deleted.

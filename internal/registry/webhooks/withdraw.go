@@ -10,6 +10,7 @@ import (
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry"
 	"github.com/grantd/grantd/internal/registry/access"
+	"github.com/grantd/grantd/internal/registry/index"
 	"github.com/grantd/grantd/internal/registry/managed"
 	"github.com/grantd/grantd/internal/registry/withdrawn"
 )
@@ -167,10 +168,7 @@ func (st *Store) editSigned(ctx context.Context, tenant, id string, given model.
 // not withdrawn, because the application may give them to the next tenant's webhooks.
 func (st *Store) PruneTenantWebhooks(ctx context.Context, tenant string) error {
 	var errs []error
-	for _, w := range st.All() {
-		if w.Tenant != tenant {
-			continue
-		}
+	for w := range st.webhooks.In(index.Tenant(tenant)) {
 		if err := st.PruneWebhook(ctx, tenant, w.ID); !errors.Is(err, model.ErrNotFound) {
 			errs = append(errs, err)
 		}

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -157,7 +158,7 @@ func define(lines *json.Encoder, what, id string, body any) error {
 
 // usedIntegrations returns the integrations of the accounts of an export.
 func (a *api) usedIntegrations(req *request, in *wire.NewExport) (used []*integration.Integration, err error) {
-	for _, i := range a.Registry.Integrations.All() {
+	for _, i := range a.Registry.Integrations.Serving(cmp.Or(in.Tenant, wire.All)) {
 		uses := (in.Integration == "" || model.SelectsIntegration(in.Integration, i.ID)) && (in.Tenant == "" || model.IntegrationServes(i.ID, in.Tenant))
 		if uses && in.Tenant != "" {
 			uses, err = a.hasAccounts(req, in.Tenant, i.ID)

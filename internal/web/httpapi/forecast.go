@@ -65,9 +65,10 @@ func counted(n int, one, many string) string {
 	return strconv.Itoa(n) + " " + many
 }
 
-// links notes the open links that match. format gets their number, and the time at which the last one expires.
-func (f *forecast) links(ends bool, format string, match func(*connect.Link) bool) error {
-	links, err := f.req.a.Connect.Links("", maxCounted, func(l *connect.Link) bool {
+// links notes the open links of a tenant, or of wire.All, that match. format gets their number, and the time at which
+// the last one expires.
+func (f *forecast) links(tenant string, ends bool, format string, match func(*connect.Link) bool) error {
+	links, err := f.req.links(tenant, "", maxCounted, func(l *connect.Link) bool {
 		return f.req.key.MayChange(l.Account()) && match(l)
 	})
 	if err != nil || len(links) == 0 {
@@ -126,12 +127,12 @@ func (f *forecast) removeKey(k *access.Key, retires bool) error {
 	if retires {
 		text = "Leaves %s, valid until %s at the latest. After a leak, delete the key to end its links."
 	}
-	err := f.links(!retires, text, f.madeBy(k.ID, k.Version()))
+	err := f.links(k.Tenant, !retires, text, f.madeBy(k.ID, k.Version()))
 	f.endsSessions(k, "the key")
 	if k.ID == apikeys.PreviousAdminKeyID {
 		f.leavesTraced(leak.Suspect{Key: apikeys.AdminKeyID, OnlyPrevious: true}, "admin --previous")
 	} else {
-		f.leavesTraced(leak.Suspect{Key: k.ID}, k.ID)
+		f.leavesTraced(leak.Suspect{Key: k.ID, Tenant: k.Tenant}, k.ID)
 	}
 	return err
 }
@@ -152,12 +153,12 @@ func (f *forecast) changeKey(old, next *access.Key) error {
 	if !revokes {
 		return nil
 	}
-	f.leavesTraced(leak.Suspect{Key: old.ID, OnlyPrevious: !rotates}, old.ID+" --previous")
+	f.leavesTraced(leak.Suspect{Key: old.ID, OnlyPrevious: !rotates, Tenant: old.Tenant}, old.ID+" --previous")
 	text := endsLinksOfValue
 	if !rotates {
 		text = "Ends %s, valid until %s at the latest. An overlap that runs out spares links."
 	}
-	return f.links(true, text, f.madeBy(old.ID, next.RevokedVersions))
+	return f.links(old.Tenant, true, text, f.madeBy(old.ID, next.RevokedVersions))
 }
 
 // rotateAdminKey is for a new admin key, which also displaces the previous one.
@@ -176,7 +177,7 @@ func (f *forecast) rotateAdminKey(overlap time.Duration) error {
 			f.effects = append(f.effects, wire.Effect{Kind: wire.TracedKeys, Ends: true, Count: 1, IDs: []string{previous.ID}, Text: text})
 		}
 		const text = "Ends %s of the admin key before the present one, valid until %s at the latest."
-		if err := f.links(true, text, f.madeBy(previous.ID, previous.Version())); err != nil {
+		if err := f.links(wire.All, true, text, f.madeBy(previous.ID, previous.Version())); err != nil {
 			return err
 		}
 	}
@@ -186,7 +187,7 @@ func (f *forecast) rotateAdminKey(overlap time.Duration) error {
 	}
 	f.endsSessions(admin, "the replaced value")
 	f.leavesTraced(leak.Suspect{Key: admin.ID}, "admin --previous")
-	return f.links(true, endsLinksOfValue, f.madeBy(admin.ID, admin.Version()))
+	return f.links(wire.All, true, endsLinksOfValue, f.madeBy(admin.ID, admin.Version()))
 }
 
 func (f *forecast) deleteWebhook(w *webhooks.Webhook) error {
@@ -239,18 +240,19 @@ func (f *forecast) endsDeliveries(w *webhooks.Webhook) {
 
 func (f *forecast) deleteIntegration(id string) error {
 	registry := f.req.a.Registry
+	_, owner := model.SplitIntegration(id)
 	var keys, hooks, own []string
-	for _, k := range registry.Keys.All() {
+	for _, k := range registry.Keys.Within(f.req.key.Tenant) {
 		if slices.Contains(k.Integrations, id) && f.req.key.Covers(k) {
 			keys = append(keys, k.ID)
 		}
 	}
-	for _, w := range registry.Webhooks.All() {
+	for _, w := range registry.Webhooks.Within(f.req.key.Tenant) {
 		if slices.Contains(w.Integrations, id) && f.req.coversWebhook(w.Spec) {
 			hooks = append(hooks, w.Name())
 		}
 	}
-	for _, in := range registry.Integrations.All() {
+	for _, in := range registry.Integrations.Serving(f.req.key.Tenant) {
 		if name, tenant := model.SplitIntegration(in.ID); tenant != "" && name == id && f.req.key.SeesIntegration(in.ID) {
 			own = append(own, in.ID)
 		}
@@ -262,7 +264,7 @@ func (f *forecast) deleteIntegration(id string) error {
 	if err := f.endsInstalls(id); err != nil {
 		return err
 	}
-	return f.links(true, "Stops %s, valid until %s at the latest.", func(l *connect.Link) bool { return l.Integration == id })
+	return f.links(f.req.tenantToRead(owner), true, "Stops %s, valid until %s at the latest.", func(l *connect.Link) bool { return l.Integration == id })
 }
 
 // endsInstalls notes the unclaimed installs of an integration. It leaves out their ids, with which they can be claimed.

@@ -279,7 +279,7 @@ func (a *api) listIntegrations(req *request) error {
 		return err
 	}
 	visible := []wire.Integration{}
-	for _, in := range a.Registry.Integrations.All() {
+	for _, in := range a.Registry.Integrations.Serving(req.tenantToRead(tenant)) {
 		if req.key.SeesIntegration(in.ID) && (tenant == "" || model.IntegrationServes(in.ID, tenant)) {
 			visible = append(visible, req.integrationWithIncident(in))
 		}

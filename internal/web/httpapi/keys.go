@@ -62,8 +62,8 @@ func (req *request) mayMake(k *access.Key) error {
 // namesakes warns if a new key has the name of one that still works. It is no error, because programs replace a
 // key by making a second one first.
 func (req *request) namesakes(made *access.Key) []string {
-	for k := range req.a.Registry.Keys.KeysNamed(made.Name) {
-		if k.ID != made.ID && k.Tenant == made.Tenant && k.User == made.User && !k.Expired(time.Now()) && req.key.Covers(k) {
+	for k := range req.a.Registry.Keys.KeysNamed(made.Tenant, made.Name) {
+		if k.ID != made.ID && k.User == made.User && !k.Expired(time.Now()) && req.key.Covers(k) {
 			return []string{"The key " + k.ID + " has the same name, and still works. In a step that is repeated, use grantd keys put or PUT /v1/keys/{id}, which keep one key."}
 		}
 	}
@@ -208,11 +208,17 @@ func (a *api) listKeys(req *request) error {
 	if err := req.need(wire.PermAdmin); err != nil {
 		return err
 	}
-	q, err := req.query("limit", "cursor")
+	q, err := req.query("tenant", "limit", "cursor")
 	if err != nil {
 		return err
 	}
-	visible := slices.DeleteFunc(a.Registry.Keys.All(), func(k *access.Key) bool { return !req.key.Covers(k) })
+	tenant := q.Get("tenant")
+	if err := model.CheckFilter(tenant, ""); err != nil {
+		return err
+	}
+	visible := slices.DeleteFunc(a.Registry.Keys.Within(req.tenantToRead(tenant)), func(k *access.Key) bool {
+		return !req.key.Covers(k) || tenant != "" && k.Tenant != tenant
+	})
 	items, next, err := page(q, visible, func(k *access.Key) string { return k.ID })
 	if err != nil {
 		return err

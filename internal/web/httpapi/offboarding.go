@@ -79,15 +79,13 @@ func (a *api) listRevocations(req *request) error {
 	if _, err := req.query(); err != nil {
 		return err
 	}
-	all, err := a.Registry.Jobs.All()
+	all, err := a.Registry.Jobs.MassRevocations()
 	if err != nil {
 		return err
 	}
 	list := wire.RevocationList{Revocations: []wire.Revocation{}}
 	for _, j := range slices.Backward(all) {
-		if !j.Deletes() {
-			list.Revocations = append(list.Revocations, revocationOf(j))
-		}
+		list.Revocations = append(list.Revocations, revocationOf(j))
 	}
 	return req.json(http.StatusOK, list)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"net/http"
+	"net/url"
 
 	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/model"
@@ -25,7 +26,7 @@ func (a *api) listLinks(req *request) error {
 		return err
 	}
 	is := func(name, value string) bool { return q.Get(name) == "" || q.Get(name) == value }
-	links, err := a.Connect.Links(after, limit+1, func(l *connect.Link) bool {
+	links, err := req.links(req.tenantToRead(tenantOfLinks(q)), after, limit+1, func(l *connect.Link) bool {
 		ofAccount := is("tenant", l.Ref.Tenant) && (is("account", l.Ref.ID) || is("account", l.Ref.String()))
 		ofIntegration := q.Get("integration") == "" || model.SelectsIntegration(q.Get("integration"), l.Integration)
 		return req.key.MayChange(l.Account()) && ofAccount && ofIntegration && is("created_by", req.shownMaker(*l))
@@ -45,6 +46,22 @@ func (a *api) listLinks(req *request) error {
 		})
 	}
 	return req.json(http.StatusOK, list)
+}
+
+// tenantOfLinks returns the tenant that the filters of a list name, or "".
+func tenantOfLinks(q url.Values) string {
+	if ref, err := model.ParseRef(q.Get("account")); err == nil {
+		return ref.Tenant
+	}
+	return q.Get("tenant")
+}
+
+// links is [connect.Connect.LinksWithin] for a tenant or wire.All.
+func (req *request) links(tenant, after string, limit int, match func(*connect.Link) bool) ([]connect.Link, error) {
+	if tenant == wire.All {
+		return req.a.Connect.Links(after, limit, match)
+	}
+	return req.a.Connect.LinksWithin(tenant, after, limit, match)
 }
 
 // shownMaker returns who has made a link, if the caller could also read that in the audit log, or has made it.

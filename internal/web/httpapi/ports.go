@@ -68,6 +68,7 @@ type Connect interface {
 	Choose(ctx context.Context, state, browser string, number int) (connect.Result, error)
 	Confirm(ctx context.Context, by connect.Confirmation) (connect.Confirmed, error)
 	Links(after string, limit int, match func(*connect.Link) bool) ([]connect.Link, error)
+	LinksWithin(tenant, after string, limit int, match func(*connect.Link) bool) ([]connect.Link, error)
 	Cancel(ctx context.Context, id string, may func(*connect.Link) bool) error
 	Status(ctx context.Context, id string) (connect.Status, error)
 	LookApproval(link string) (connect.View, error)
@@ -154,8 +155,8 @@ type Deps struct {
 	Deliveries  Deliveries
 	DeliveryIDs delivery.IDs
 	// Health returns what says whether the fleet needs a person, and the nodes that run and
-	// did not report.
-	Health  func(ctx context.Context) (f health.Facts, silent []string, err error)
+	// did not report. It may leave out what concerns only other tenants, unless tenant is wire.All.
+	Health  func(ctx context.Context, tenant string) (f health.Facts, silent []string, err error)
 	Cluster func(ctx context.Context) (wire.Cluster, error)
 	// RemoveNode removes a node from the cluster for good. It begins the removal and
 	// returns its progress; later calls return the progress of the same removal.

@@ -117,7 +117,7 @@ func (req *request) refusalFilter(values url.Values, q *model.Query) (f refusalF
 	if incident == "" {
 		return f, nil
 	}
-	all := req.a.Registry.Integrations.All()
+	all := req.a.Registry.Integrations.Serving(req.key.Tenant)
 	i := slices.IndexFunc(all, func(in *integration.Integration) bool {
 		return in.Incident.ID == incident && req.key.SeesIntegration(in.ID)
 	})

@@ -196,6 +196,14 @@ func (a *api) routes() []*route {
 	}
 }
 
+// Patterns returns all routes as patterns of [http.ServeMux], for tests that must cover each one.
+func Patterns() (all []string) {
+	for _, rt := range (&api{}).routes() {
+		all = append(all, strings.TrimPrefix(rt.method+" "+rt.path, anyMethod+" "))
+	}
+	return all
+}
+
 // newMux groups the routes by path, so that the answer to a wrong method is a problem
 // document and not plain text.
 func newMux(routes []*route, m *metrics) *http.ServeMux {

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/grantd/grantd/internal/model"
@@ -76,4 +77,13 @@ func (req *request) checkChange(ref model.Ref) error {
 func (req *request) pathID(what string) (string, error) {
 	id := req.r.PathValue("id")
 	return id, model.CheckName(what, id)
+}
+
+// tenantToRead returns the tenant whose objects a list must read, or wire.All. filter is the tenant that the caller
+// asks for, and may be empty. The key's scope and the filter must still be checked for each object.
+func (req *request) tenantToRead(filter string) string {
+	if req.key.Tenant != wire.All {
+		return req.key.Tenant
+	}
+	return cmp.Or(filter, wire.All)
 }

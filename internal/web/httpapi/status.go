@@ -23,7 +23,7 @@ func (a *api) status(req *request) error {
 	if !req.key.EveryTenant() {
 		return a.ownStatus(req)
 	}
-	facts, silent, err := a.Health(&req.ctx)
+	facts, silent, err := a.Health(&req.ctx, wire.All)
 	if err != nil {
 		return err
 	}
@@ -100,7 +100,7 @@ func (a *api) ownStatus(req *request) error {
 	if err != nil {
 		return err
 	}
-	facts, silent, err := a.Health(&req.ctx)
+	facts, silent, err := a.Health(&req.ctx, req.key.Tenant)
 	if err != nil {
 		return err
 	}
@@ -112,7 +112,7 @@ func (a *api) ownStatus(req *request) error {
 
 func (req *request) acceptedAt(sees func(integration string) bool) map[string]wire.Time {
 	all := make(map[string]wire.Time)
-	for _, in := range req.a.Registry.Integrations.All() {
+	for _, in := range req.a.Registry.Integrations.Serving(req.key.Tenant) {
 		if !in.AcceptedAt.IsZero() && sees(in.ID) {
 			all[in.ID] = wire.At(in.AcceptedAt)
 		}

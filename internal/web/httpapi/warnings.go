@@ -14,12 +14,6 @@ import (
 // webhook that does not exist. It may be made later, so this is no error. Names that the calling
 // key does not see are not suggested.
 func (req *request) unknownIntegrations(scope []string) (warnings []string) {
-	var known []string
-	for _, in := range req.a.Registry.Integrations.All() {
-		if req.key.SeesIntegration(in.ID) {
-			known = append(known, in.ID)
-		}
-	}
 	for _, id := range scope {
 		if req.selectsAny(id) {
 			continue
@@ -27,7 +21,7 @@ func (req *request) unknownIntegrations(scope []string) (warnings []string) {
 		text := fmt.Sprintf("There is no integration %s.", id)
 		near := req.integrationCalled(id)
 		if near == id {
-			near = nearest.Name(id, known)
+			near = nearest.Name(id, req.integrationIDs())
 		}
 		if near != "" {
 			text += fmt.Sprintf(" Did you mean %s?", near)
@@ -37,9 +31,22 @@ func (req *request) unknownIntegrations(scope []string) (warnings []string) {
 	return warnings
 }
 
+// integrationIDs returns the ids of the integrations that the key sees.
+func (req *request) integrationIDs() (ids []string) {
+	for _, in := range req.a.Registry.Integrations.Serving(req.key.Tenant) {
+		if req.key.SeesIntegration(in.ID) {
+			ids = append(ids, in.ID)
+		}
+	}
+	return ids
+}
+
 // selectsAny reports whether a filter includes an integration that exists and that the key sees.
 func (req *request) selectsAny(filter string) bool {
-	return slices.ContainsFunc(req.a.Registry.Integrations.All(), func(in *integration.Integration) bool {
+	if _, exists := req.a.Registry.Integrations.Integration(filter); exists && req.key.SeesIntegration(filter) {
+		return true
+	}
+	return slices.ContainsFunc(req.a.Registry.Integrations.Serving(req.key.Tenant), func(in *integration.Integration) bool {
 		return model.SelectsIntegration(filter, in.ID) && req.key.SeesIntegration(in.ID)
 	})
 }
@@ -50,7 +57,7 @@ func (req *request) integrationCalled(id string) string {
 	if _, ok := req.a.Registry.Integrations.Integration(id); ok || id == "" {
 		return id
 	}
-	for _, in := range req.a.Registry.Integrations.All() {
+	for _, in := range req.a.Registry.Integrations.Serving(req.key.Tenant) {
 		if strings.EqualFold(in.ID, id) && req.key.SeesIntegration(in.ID) {
 			return in.ID
 		}

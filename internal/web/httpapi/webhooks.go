@@ -214,7 +214,7 @@ func (a *api) listWebhooks(req *request) error {
 	}
 	list := wire.WebhookList{Webhooks: []wire.Webhook{}}
 	last := ""
-	for _, w := range a.Registry.Webhooks.All() {
+	for _, w := range a.Registry.Webhooks.Within(req.key.Tenant) {
 		if w.Name() <= after || !req.coversWebhook(w.Spec) {
 			continue
 		}

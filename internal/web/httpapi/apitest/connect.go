@@ -158,3 +158,8 @@ func (f *FakeConnect) Choose(_ context.Context, _, browser string, number int) (
 	f.Browser, f.Chosen = browser, number
 	return f.Result, f.Err
 }
+
+// LinksWithin implements httpapi.Connect.
+func (f *FakeConnect) LinksWithin(tenant, after string, limit int, match func(*connect.Link) bool) ([]connect.Link, error) {
+	return f.Links(after, limit, func(l *connect.Link) bool { return l.Ref.Tenant == tenant && match(l) })
+}

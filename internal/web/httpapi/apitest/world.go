@@ -217,7 +217,7 @@ func (w *World) New(reg prometheus.Registerer) http.Handler {
 		DeliveryIDs: delivery.IDs{Cipher: envelope.Identifiers{Purpose: "delivery", Key: func(context.Context) (model.Secret, error) { return model.NewSecret("key"), nil }}},
 		Installs:    Installs(),
 		Audit:       w.Audit, SignIn: &w.People, Exchange: w.exchange,
-		Health: func(context.Context) (health.Facts, []string, error) {
+		Health: func(context.Context, string) (health.Facts, []string, error) {
 			gone := time.Date(2026, 3, 1, 3, 10, 0, 0, time.UTC)
 			f := health.Facts{
 				Now: gone.Add(time.Hour), Shards: 2, Away: []string{"n2"},
