@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"maps"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/grantd/grantd/internal/model"
@@ -146,6 +147,9 @@ func New(c Config) *Dashboard {
 	}
 	return d
 }
+
+// Patterns returns the patterns of all pages and forms for people who have signed in.
+func (d *Dashboard) Patterns() []string { return slices.Sorted(maps.Keys(d.routes)) }
 
 // Forms returns the path patterns of all forms for people who have signed in.
 func (d *Dashboard) Forms() (paths []string) {

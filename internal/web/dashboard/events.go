@@ -49,7 +49,7 @@ func (v *visit) events() error {
 			q.Set(name, value)
 		}
 	}
-	if _, err := v.api().Events(v.r.Context(), client.EventFilter{After: "start", Types: []string{b.Type}, Tenant: b.Tenant, Integration: b.Integration, Account: b.Account}, 0, 1); err != nil {
+	if _, err := v.api().Events(v.r.Context(), client.EventFilter{Types: []string{b.Type}, Tenant: b.Tenant, Integration: b.Integration, Account: b.Account}, 0, 1); err != nil {
 		v.refuse(err) // the stream would end with the same error, which browsers do not show
 	} else {
 		b.Stream = "/ui/events/stream?" + q.Encode()

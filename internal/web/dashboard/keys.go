@@ -4,12 +4,15 @@ import (
 	"cmp"
 	"errors"
 	"net/http"
+	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/input/clean"
+	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -28,7 +31,13 @@ type keysBody struct {
 	Tenant, By string
 	ReadsAudit bool
 	PublicURL  string
+	// Total counts the keys of all pages. Previous and Next are the addresses of other pages; empty: there is none.
+	Total          int
+	Previous, Next string
 }
+
+// keysAtOnce is how many keys a page shows.
+const keysAtOnce = 100
 
 type keyRow struct {
 	wire.Key
@@ -40,39 +49,94 @@ type keyRow struct {
 func (v *visit) keys() error { return v.showKeys(keysBody{}) }
 
 // allKeys returns the API keys that the visitor may see.
-func (v *visit) allKeys() (all []wire.Key, err error) {
-	api := v.api()
+func (v *visit) allKeys() ([]wire.Key, error) { return v.keysOf("") }
+
+// keysWhere returns the grantd API keys of a tenant that match, or none if the visitor may not list keys. An empty
+// tenant stands for all keys.
+func (v *visit) keysWhere(tenant string, match func(wire.Key) bool) ([]wire.Key, error) {
+	if !v.can(wire.PermAdmin) {
+		return nil, nil
+	}
+	all, err := v.keysOf(tenant)
+	return slices.DeleteFunc(all, func(k wire.Key) bool { return !match(k) }), err
+}
+
+// keysOf is [visit.allKeys] for the keys that name a tenant, unless that is empty.
+func (v *visit) keysOf(tenant string) (found []wire.Key, err error) {
+	filter := tenant
+	if model.CheckID("tenant", tenant) != nil { // such as wire.All, for the keys of all tenants
+		filter = ""
+	}
+	isUnwanted := func(k wire.Key) bool { return tenant != "" && k.Tenant != tenant }
 	for cursor := ""; ; {
-		list, err := api.Keys(v.r.Context(), cursor, 1000)
+		list, err := v.api().TenantKeys(v.r.Context(), filter, cursor, longList)
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, list.Keys...)
+		found = append(found, slices.DeleteFunc(list.Keys, isUnwanted)...)
 		if cursor = list.NextCursor; cursor == "" {
-			return all, nil
+			return found, nil
 		}
 	}
 }
 
 func (v *visit) showKeys(b keysBody) error {
-	all, err := v.allKeys()
+	b.Tenant, b.By, b.ReadsAudit, b.PublicURL = v.value("tenant"), v.value("by"), v.readsAudit(), v.d.PublicURL()
+	all, err := v.keysOf(b.Tenant)
 	if err != nil {
 		return err
 	}
-	b.Tenant, b.By, b.ReadsAudit, b.PublicURL = v.value("tenant"), v.value("by"), v.readsAudit(), v.d.PublicURL()
 	callers := callersOf(all)
+	all = slices.DeleteFunc(all, func(k wire.Key) bool { return b.By != "" && k.CreatedBy != b.By })
+	slices.SortStableFunc(all, func(a, b wire.Key) int {
+		return strings.Compare(strings.ToLower(keyName(a)), strings.ToLower(keyName(b)))
+	})
+	shown := b.turnTo(v.value("page"), all)
+
+	if b.Tenant != "" {
+		v.addMakers(callers, shown)
+	}
 	var tenants []string
-	for _, k := range all {
-		if (b.Tenant == "" || k.Tenant == b.Tenant) && (b.By == "" || k.CreatedBy == b.By) {
-			b.Keys = append(b.Keys, keyRow{Key: k, Maker: callers.Name(k.CreatedBy).Name, Expired: !k.ExpiresAt.IsZero() && k.ExpiresAt.Before(time.Now())})
-			tenants = append(tenants, k.Tenant)
-		}
+	for _, k := range shown {
+		tenants = append(tenants, k.Tenant)
+		b.Keys = append(b.Keys, keyRow{Key: k, Maker: callers.Name(k.CreatedBy).Name, Expired: !k.ExpiresAt.IsZero() && k.ExpiresAt.Before(time.Now())})
 	}
 	v.loadTenants(tenants)
-	slices.SortStableFunc(b.Keys, func(a, b keyRow) int {
-		return strings.Compare(strings.ToLower(keyName(a.Key)), strings.ToLower(keyName(b.Key)))
-	})
 	return v.show("keys", "API keys", b)
+}
+
+// addMakers reads the keys that have made some keys, and that callers lacks. If that fails, the page shows their ids.
+func (v *visit) addMakers(callers callerNames, keys []wire.Key) {
+	asked := make(map[string]bool)
+	for _, k := range keys {
+		id, _, _ := strings.Cut(k.CreatedBy, ".")
+		isKey := id != "" && !strings.HasPrefix(id, wire.PersonPrefix)
+		if _, known := callers[id]; known || asked[id] || !isKey {
+			continue
+		}
+		asked[id] = true
+		if maker, err := v.api().Key(v.r.Context(), id); err == nil {
+			callers[id] = maker
+		}
+	}
+}
+
+// turnTo returns the keys of the page with a number, or of the nearest one that exists, and links to its neighbours.
+func (b *keysBody) turnTo(number string, all []wire.Key) []wire.Key {
+	last := max((len(all)+keysAtOnce-1)/keysAtOnce, 1)
+	page, _ := strconv.Atoi(number)
+	page = min(max(page, 1), last)
+	address := func(page int) string {
+		return "/ui/keys?" + url.Values{"tenant": {b.Tenant}, "by": {b.By}, "page": {strconv.Itoa(page)}}.Encode()
+	}
+	b.Total = len(all)
+	if page > 1 {
+		b.Previous = address(page - 1)
+	}
+	if page < last {
+		b.Next = address(page + 1)
+	}
+	return first(all[(page-1)*keysAtOnce:], keysAtOnce)
 }
 
 func keyName(k wire.Key) string { return cmp.Or(k.Name, k.Agent, k.ID) }
@@ -180,19 +244,18 @@ func (v *visit) deleteKey() error {
 
 // askToDeleteKey says when the key was last used, so that a person notices if a program still needs it.
 func (v *visit) askToDeleteKey(id string) error {
-	all, err := v.allKeys()
+	k, err := v.api().Key(v.r.Context(), id)
+	if client.CodeOf(err) == wire.CodeNotFound {
+		return &problem{http.StatusNotFound, "There is no such key. It may have been deleted already."}
+	}
 	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(all, func(k wire.Key) bool { return k.ID == id })
-	if i < 0 {
-		return &problem{http.StatusNotFound, "There is no such key. It may have been deleted already."}
-	}
 	use := "No use of this key is recorded."
-	if at := all[i].LastUsedAt; !at.IsZero() {
+	if at := k.LastUsedAt; !at.IsZero() {
 		use = "This key was last used " + relative(min(time.Until(at.Time), -time.Second)) + "."
 	}
-	return v.show("sure", "Delete the key “"+keyName(all[i])+"”?", sureBody{
+	return v.show("sure", "Delete the key “"+keyName(k)+"”?", sureBody{
 		Text:   use + " Programs and people that use it, or a key that it has minted, lose access at once." + v.effectsOfDeleting(wire.SetupKeys, id),
 		Button: "Delete", Action: v.r.URL.Path, Back: "/ui/keys",
 	})

@@ -118,7 +118,7 @@ func (v *visit) askToOffboard() error {
 	if err != nil {
 		return err
 	}
-	keys, err := v.keysWhere(func(k wire.Key) bool { return k.Tenant == l.Tenant && (l.User == "" || k.User == l.User) })
+	keys, err := v.keysWhere(l.Tenant, func(k wire.Key) bool { return l.User == "" || k.User == l.User })
 	if err != nil {
 		return err
 	}

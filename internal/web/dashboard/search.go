@@ -59,7 +59,7 @@ func (v *visit) search() error {
 		return err
 	}
 	b.Integrations = slices.DeleteFunc(b.Integrations, func(in wire.Integration) bool { return !b.matches(in.ID, in.Provider, in.ClientID) })
-	if b.Keys, err = v.keysWhere(func(k wire.Key) bool { return b.matches(k.ID, k.Name, k.Agent, k.User) }); err != nil {
+	if b.Keys, err = v.keysWhere("", func(k wire.Key) bool { return b.matches(k.ID, k.Name, k.Agent, k.User) }); err != nil {
 		return err
 	}
 	if err := v.searchAccounts(&b); err != nil {

@@ -132,7 +132,7 @@ func (v *visit) tenant() error {
 		MayLink: v.can(wire.PermLinksCreate), MayConnect: v.can(wire.PermLinksCreate) || v.can(wire.PermAccountsWrite), MayRename: v.can(wire.PermAccountsWrite) && whole,
 		MayAdminister: admin, MayAudit: admin && whole, MayOffboard: v.mayOffboard(id, ""), MayOffboardUsers: admin && whole,
 	}
-	if b.Keys, err = v.keysWhere(func(k wire.Key) bool { return k.Tenant == id }); err != nil {
+	if b.Keys, err = v.keysWhere(id, func(wire.Key) bool { return true }); err != nil {
 		return err
 	}
 	if unknown && len(accounts)+len(b.Keys) == 0 {
@@ -171,21 +171,6 @@ func (v *visit) missingTenant(id string) error {
 		}
 	}
 	return &problem{http.StatusNotFound, "There is no such tenant."}
-}
-
-// keysWhere returns the grantd API keys that match, or none if the visitor may not list keys.
-func (v *visit) keysWhere(match func(wire.Key) bool) (found []wire.Key, err error) {
-	for cursor := ""; v.can(wire.PermAdmin); {
-		list, err := v.api().Keys(v.r.Context(), cursor, longList)
-		if err != nil {
-			return nil, err
-		}
-		found = append(found, slices.DeleteFunc(list.Keys, func(k wire.Key) bool { return !match(k) })...)
-		if cursor = list.NextCursor; cursor == "" {
-			break
-		}
-	}
-	return found, nil
 }
 
 // tenantEvent is a line from the history of one of a tenant's accounts.

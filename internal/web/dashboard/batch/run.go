@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/index"
 )
 
 const (
@@ -32,6 +33,8 @@ var ErrBusy = errors.New("too many running batches")
 
 // Runner stores batches and works on them. Its methods may be called concurrently.
 type Runner struct {
+	batchesByKey, partsByTenant *index.Index
+
 	kv, through KV
 	log         *slog.Logger
 	places      chan struct{} // has an element for each job that is queued or running
@@ -48,7 +51,10 @@ type job struct {
 // New returns a Runner. through is the same store as kv, but its writes return only when all live nodes
 // show them, because the person's next request can reach any node. One goroutine must call [Runner.Run].
 func New(kv, through KV, log *slog.Logger) *Runner {
-	return &Runner{kv: kv, through: through, log: log, places: make(chan struct{}, maxRunning), jobs: make(chan job, maxRunning)}
+	return &Runner{
+		kv: kv, through: through, log: log, places: make(chan struct{}, maxRunning), jobs: make(chan job, maxRunning),
+		batchesByKey: index.New(kv, prefixBatch, entryOfBatch), partsByTenant: index.New(kv, prefixPart, entryOfPart),
+	}
 }
 
 // Run works on the batches that are started or resumed at this node, until ctx ends. While leads

@@ -10,13 +10,13 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/index"
 	"github.com/grantd/grantd/internal/time/retry"
 )
 
 // KV is the replicated store of keys and values, with the contract of registry.KV.
 type KV interface {
-	Get(key string) (value []byte, rev uint64, err error)
-	Scan(prefix string, fn func(key string, value []byte, rev uint64) error) error
+	index.Source
 	Put(ctx context.Context, key string, expect uint64, value []byte) (rev uint64, err error)
 	Delete(ctx context.Context, key string, expect uint64) error
 }
@@ -191,15 +191,17 @@ func (r *Runner) put(ctx context.Context, key string, rev uint64, record any) er
 	return err
 }
 
+// entryOfBatch indexes a batch by the id of its API key. Its weight is the number of its parts.
+func entryOfBatch(_ string, value []byte) index.Entry {
+	var b Batch
+	_ = json.Unmarshal(value, &b) // A record that cannot be decoded takes no room.
+	return index.Entry{Groups: []string{b.KeyID}, Weight: b.parts()}
+}
+
 // checkRoom returns ErrTooMany if the API key of a new batch has no room for it.
 func (r *Runner) checkRoom(b Batch) error {
-	parts := b.parts()
-	err := r.scan(prefixBatch, func(_ string, other Batch, _ uint64) {
-		if other.KeyID == b.KeyID {
-			parts += other.parts()
-		}
-	})
-	if err == nil && parts > maxPartsPerKey {
+	stored, err := r.batchesByKey.Size(b.KeyID)
+	if err == nil && stored.Weight+b.parts() > maxPartsPerKey {
 		return ErrTooMany
 	}
 	return err
