@@ -89,8 +89,8 @@ type BackupSchedule struct {
 	LastAt Time `json:"last_at"`
 }
 
-// AuditLogSize is the disk space of the audit log on the node where it takes the most. It is up to a minute old, and
-// absent until a node has measured its log after the start.
+// AuditLogSize is the disk space of the audit log on the node where it takes the most. Nodes measure it once a minute,
+// and it is absent until the first of them has done so.
 type AuditLogSize struct {
 	Node string `json:"node"`
 	// The estimated size in the node's files.

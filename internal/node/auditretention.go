@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/grantd/grantd/cluster/consensus"
@@ -15,33 +16,34 @@ import (
 // The audit log is measured and pruned right after the start, when a full disk may wait for that, and then less often.
 const firstRetentionPause, retentionPause = time.Second, time.Minute
 
-// startAuditRetention measures the audit log and removes its old records, until ctx ends.
-func (core *Core) startAuditRetention(ctx context.Context) {
+// limitAuditLog measures the audit log and removes its old records, until ctx ends.
+func (core *Core) limitAuditLog(ctx context.Context) {
 	pruner := &retention.Pruner{Policy: core.auditPolicy, Log: &core.auditLog, Meter: &core.auditMeter, Announce: core.announceEarlyRemoval}
 	core.auditMeter.Pace = core.Actors.Pacer().Do
-	repeat := func(failure string, work func() error) {
-		failing := false
-		for pause := firstRetentionPause; retry.Sleep(ctx, pause); pause = min(2*pause, retentionPause) {
-			err := work()
-			if err != nil && !failing && ctx.Err() == nil {
-				core.log.Warn(failure, "err", err)
-			}
-			failing = err != nil
+	wasFailing := false
+	for pause := firstRetentionPause; ; pause = min(2*pause, retentionPause) {
+		err := errors.Join(core.measureAuditLog(ctx), pruner.Prune(ctx, core.ledAuditLogs()))
+		if err != nil && !wasFailing && ctx.Err() == nil {
+			core.log.Warn("the audit log could not be measured or pruned; the node tries again", "err", err)
+		}
+		wasFailing = err != nil
+		if !retry.Sleep(ctx, pause) {
+			return
 		}
 	}
-	core.background.Go(func() {
-		repeat("the size of the audit log could not be measured", func() error { return core.auditMeter.Measure(ctx, core.auditReplicas()) })
-	})
-	core.background.Go(func() {
-		repeat("old records of the audit log were not removed", func() error { return pruner.Prune(ctx, core.ledAuditLogs()) })
-	})
 }
 
-func (core *Core) auditReplicas() (all []retention.Replica) {
-	for _, g := range core.host.Groups() {
-		all = append(all, g.State())
+// measureAuditLog includes the replicas whose raft groups are not open yet.
+func (core *Core) measureAuditLog(ctx context.Context) error {
+	groups, err := core.db.Groups()
+	if err != nil {
+		return err
 	}
-	return all
+	replicas := make([]retention.Replica, len(groups))
+	for i, id := range groups {
+		replicas[i] = core.db.Group(id)
+	}
+	return core.auditMeter.Measure(ctx, replicas)
 }
 
 func (core *Core) ledAuditLogs() (all []audit.Store) {

@@ -69,7 +69,6 @@ func (core *Core) startConnect(ctx context.Context, c CoreConfig) {
 	core.startRotation(ctx, c)
 	core.Batches = batch.New(core.Member.KV(), core.Member.WriteThrough(), c.Logger)
 	core.background.Go(func() { core.Batches.Run(ctx, core.Member.LeadsMeta) })
-	core.startAuditRetention(ctx)
 }
 
 // linkAuthority implements connect.Authority.
