@@ -117,8 +117,12 @@ func compareStores(t *testing.T, before, after census, accounts int) {
 	}
 }
 
-// heapNoise allows for the sampling of the heap, and for buffers.
-const heapNoise = 128 << 10
+const (
+	// heapNoise allows for the sampling of the heap, and for buffers.
+	heapNoise = 128 << 10
+	// bytesOfDeletion allows for the id of a deleted tenant in the registry's cache, whose map grows by doubling.
+	bytesOfDeletion = 200
+)
 
 func compareHeaps(t *testing.T, before, after map[string]int, deletedTenants int) {
 	functions := slices.SortedFunc(maps.Keys(after), func(a, b string) int { return cmp.Compare(after[b]-before[b], after[a]-before[a]) })
@@ -127,7 +131,7 @@ func compareHeaps(t *testing.T, before, after map[string]int, deletedTenants int
 	for _, function := range functions[:15] {
 		fmt.Fprintf(&change, "\n%8d -> %8d %s", before[function], after[function], function)
 	}
-	if total(after) > total(before)+heapNoise {
+	if total(after) > total(before)+heapNoise+deletedTenants*bytesOfDeletion {
 		t.Errorf("the heap has not levelled off: %s", &change)
 	} else {
 		t.Logf("heap: %s", &change)
