@@ -356,7 +356,7 @@ func webhooksReplay() command.Command {
 		if asJSON {
 			return output.JSON(in.Stdout, got)
 		}
-		if got.More { // With --json, scripts follow the field more as they follow a cursor.
+		if got.More {
 			in.Incomplete("there are more deliveries; replay again once these are delivered")
 		}
 		_, err = fmt.Fprintf(in.Stdout, "%d %s\n", got.Replayed, done)

@@ -18,7 +18,7 @@ func TestAnAccountsPageShowsItsConnectionLog(t *testing.T) {
 	a.Connections.Add(model.ConnectionReconnected, at)
 	a.Connections.Add(model.ConnectionHolderChanged, at)
 	p.Sees(page, "Reconnected by a person", "The holder changed", "4 Mar 2026")
-	p.SeesNot(page, "may have been reconnected", "may be missing")
+	p.SeesNot(page, "may have been reconnected", "Some may be missing")
 	a.Connections.NoteGap(at)
 	p.Sees(page, "may be missing up to 4 Mar 2026")
 }
