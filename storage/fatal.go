@@ -88,7 +88,7 @@ func (f failer) Fatalf(format string, args ...any) {
 	f.fail("disk fault: " + fmt.Sprintf(format, args...))
 }
 
-const diskFullReason = "disk full: free space on the disk of the data directory or shorten audit.keep, delete nothing in the directory, then start again; nothing that was acknowledged is lost"
+const diskFullReason = "disk full: free space on the disk of the data directory, delete nothing in it, then start again; a start logs whether a shorter audit.keep would help; nothing that was acknowledged is lost"
 
 func diskFull(err error) bool { return errors.Is(err, syscall.ENOSPC) }
 

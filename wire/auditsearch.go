@@ -14,10 +14,6 @@ const (
 	ActionChange = "change" // all other requests
 )
 
-// AuditEarlyRemoval is the request of the entry which says that the setting audit.max_size has removed entries. The
-// entry's ID is the time before which they were removed.
-const AuditEarlyRemoval = "prune audit.max_size"
-
 // AuditActions returns all actions.
 func AuditActions() []string { return []string{ActionToken, ActionProxy, ActionChange, ActionSignIn} }
 

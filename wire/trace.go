@@ -11,8 +11,8 @@ type KeyTrace struct {
 	Actions []TracedAction `json:"actions"`
 	// Sentences about what the trace may lack.
 	Warnings []string `json:"warnings,omitempty"`
-	// True if a part of the period could not be read or listed. The warnings say why. Entries that are older than
-	// `audit.keep` do not count.
+	// True if a part of the period could not be read or listed. The warnings say why. Without `since`, the period
+	// is that of `audit.keep`.
 	Incomplete bool `json:"incomplete,omitempty"`
 	// The time from which the audit log is complete. It is absent unless entries of the period have been removed.
 	CompleteSince Time `json:"complete_since,omitzero"`

@@ -47,6 +47,17 @@ type Entry struct {
 	Lost int `json:"lost,omitempty"`
 }
 
+// The requests of the entries that a node makes about the log itself. Their ID is a time.
+const (
+	// RequestEarlyRemoval says that the limit on the log's size has removed the entries before that time.
+	RequestEarlyRemoval = "prune audit.max_size"
+	// RequestResumed says that the node has recorded nothing since that time, because its log was turned off.
+	RequestResumed = "resume audit.keep"
+)
+
+// IsGap reports whether an entry stands for others that the log lacks. Those may have matched any filter.
+func (e *Entry) IsGap() bool { return e.Lost > 0 || e.Request == RequestResumed }
+
 // DescribeNarrowing returns the text for [Entry.Narrowing]. It is bounded, because callers choose it.
 func DescribeNarrowing(n model.Narrowing) string {
 	if n.IsZero() {

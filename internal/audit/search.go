@@ -39,7 +39,7 @@ func (p Position) compare(o Position) int {
 
 // Needs lets a reader pass over records without decoding them, and may be nil. Its keys are the JSON names of text
 // fields of [Entry]. The caller must refuse each entry in which such a field is empty or fails its function,
-// unless the entry reports lost ones.
+// unless [Entry.IsGap].
 type Needs map[string]func(value string) bool
 
 // Search asks for the newest entries from Since to Until that match.
@@ -229,7 +229,7 @@ func (n Needs) rulesOut(sealed []byte) bool {
 	}
 	for name, accepts := range n {
 		if !mayHave(body, name, accepts) {
-			return !bytes.Contains(body, []byte(`"lost":`))
+			return !bytes.Contains(body, []byte(`"lost":`)) && !bytes.Contains(body, []byte(RequestResumed))
 		}
 	}
 	return false

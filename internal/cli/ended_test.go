@@ -79,6 +79,7 @@ func TestTraceEndsWhatAnOldValueHasLeft(t *testing.T) {
 	if open := p.run("links list", 0, "demo/ours"); strings.Contains(open, "demo/theirs") {
 		t.Errorf("the open links are %s", open)
 	}
+	p.run("keys trace worker --since 0s", 0, "from before this period: 1.")
 	p.run("links cancel "+ours, 0, "is cancelled")
 	p.run("keys trace admin --since 1h --end --yes", 0, "Ended keys/worker")
 }

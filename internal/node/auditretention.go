@@ -10,7 +10,6 @@ import (
 	"github.com/grantd/grantd/internal/audit/retention"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/time/retry"
-	"github.com/grantd/grantd/wire"
 )
 
 // The audit log is measured and pruned right after the start, when a full disk may wait for that, and then less often.
@@ -22,9 +21,9 @@ func (core *Core) limitAuditLog(ctx context.Context) {
 	core.auditMeter.Pace = core.Actors.Pacer().Do
 	wasFailing := false
 	for pause := firstRetentionPause; ; pause = min(2*pause, retentionPause) {
-		err := errors.Join(core.measureAuditLog(ctx), pruner.Prune(ctx, core.ledAuditLogs()))
+		err := errors.Join(core.noteAuditOff(ctx), core.measureAuditLog(ctx), pruner.Prune(ctx, core.ledAuditLogs()))
 		if err != nil && !wasFailing && ctx.Err() == nil {
-			core.log.Warn("the audit log could not be measured or pruned; the node tries again", "err", err)
+			core.log.Warn("the audit log could not be maintained; the node tries again", "err", err)
 		}
 		wasFailing = err != nil
 		if !retry.Sleep(ctx, pause) {
@@ -55,18 +54,42 @@ func (core *Core) ledAuditLogs() (all []audit.Store) {
 	return all
 }
 
-// announceEarlyRemoval returns when the entry is stored, which the recorder does not wait for. The parcel has a sender
-// of its own, because a log ignores a parcel whose number is not above the last one of its sender.
 func (core *Core) announceEarlyRemoval(ctx context.Context, cutoff time.Time) error {
-	ctx, cancel := context.WithTimeout(ctx, auditWait)
-	defer cancel()
-	entry := audit.Entry{At: time.Now().UTC(), Request: wire.AuditEarlyRemoval, ID: cutoff.Format(time.RFC3339), Node: core.name}
-	parcel := audit.Parcel{Node: core.name + "/retention", Boot: model.NewID(), Number: 1, Entries: []audit.Entry{entry}}
-	if err := core.appendAudit(ctx, consensus.MetaGroup, parcel); err != nil {
+	before := cutoff.Format(time.RFC3339)
+	if err := core.storeOwnEntry(ctx, audit.RequestEarlyRemoval, before); err != nil {
 		return err
 	}
-	core.log.Info("the audit log has reached audit.max_size, so its oldest entries are removed early", "before", cutoff)
+	core.log.Info("the audit log has reached audit.max_size, so its oldest entries are removed early", "before", before)
 	return nil
+}
+
+// recordAuditOff has the time since which this node has recorded nothing. It is empty once the log says so.
+const recordAuditOff = "audit_off"
+
+// noteAuditOff remembers that the log is turned off, and gives the log an entry about that when it is on again.
+func (core *Core) noteAuditOff(ctx context.Context) error {
+	offSince, err := core.db.Local().Load(recordAuditOff)
+	wasOff, isOff := len(offSince) > 0, core.auditPolicy.Keep == 0
+	if err != nil || wasOff == isOff {
+		return err
+	}
+	if isOff {
+		return core.db.Local().Save(recordAuditOff, time.Now().UTC().AppendFormat(nil, time.RFC3339))
+	}
+	if err := core.storeOwnEntry(ctx, audit.RequestResumed, string(offSince)); err != nil {
+		return err
+	}
+	return core.db.Local().Save(recordAuditOff, nil)
+}
+
+// storeOwnEntry returns when the entry is stored, which the recorder does not wait for. The parcel has a sender of its
+// own, because a log ignores a parcel whose number is not above the last one of its sender.
+func (core *Core) storeOwnEntry(ctx context.Context, request, id string) error {
+	ctx, cancel := context.WithTimeout(ctx, auditWait)
+	defer cancel()
+	entry := audit.Entry{At: time.Now().UTC(), Request: request, ID: id, Node: core.name}
+	parcel := audit.Parcel{Node: core.name + "/retention", Boot: model.NewID(), Number: 1, Entries: []audit.Entry{entry}}
+	return core.appendAudit(ctx, consensus.MetaGroup, parcel)
 }
 
 // auditForecast returns the size of this node's copies of the audit log, or nil if they have not been measured yet.

@@ -81,7 +81,7 @@ func TestSizeLimitOfTheAuditLog(t *testing.T) {
 		}
 		changes := client.AuditFilter{Since: began, Action: wire.ActionChange}
 		page, err := c.Admin.SearchAudit(t.Context(), client.AuditSearch{AuditFilter: changes})
-		if err != nil || len(page.Entries) == 0 || page.Entries[0].Request != wire.AuditEarlyRemoval || !page.CompleteSince.Equal(completeSince) {
+		if err != nil || len(page.Entries) == 0 || page.Entries[0].Request != audit.RequestEarlyRemoval || !page.CompleteSince.Equal(completeSince) {
 			t.Errorf("a search finds %+v: %v", page, err)
 		}
 		var file bytes.Buffer
@@ -92,5 +92,38 @@ func TestSizeLimitOfTheAuditLog(t *testing.T) {
 		if v, err := c.Admin.VerifyAudit(t.Context()); err != nil || len(v.Faults) > 0 {
 			t.Errorf("the copies have the faults %+v: %v", v.Faults, err)
 		}
+	})
+}
+
+func TestATimeWithoutTheAuditLogIsAGap(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		keep := time.Hour
+		c := nodetest.Start(t, nodetest.Options{Alone: true, Configure: func(cfg *node.CoreConfig) { cfg.KeepAudit = keep }})
+		restartWith := func(d time.Duration) {
+			c.Stop("n1")
+			keep = d
+			c.Start("n1")
+			time.Sleep(5 * time.Second)
+		}
+		check := func(what string, since time.Time, wantGaps int) {
+			t.Helper()
+			trace, err := c.Admin.TraceKeyFully(t.Context(), "leaked", client.TraceFilter{Since: since}, nil)
+			c.Must(err)
+			page, err := c.Admin.SearchAudit(t.Context(), client.AuditSearch{AuditFilter: client.AuditFilter{Since: since, Key: "leaked"}})
+			if err != nil || len(page.Entries) != wantGaps || trace.Incomplete != (wantGaps > 0) {
+				t.Errorf("%s: a search finds %+v, and a trace warns %q: %v", what, page.Entries, trace.Warnings, err)
+			}
+		}
+		began := time.Now()
+		restartWith(time.Hour)
+		check("a restart", began, 0)
+		restartWith(0)
+		restartWith(0)
+		restartWith(time.Hour)
+		resumed := time.Now()
+		restartWith(time.Hour)
+		check("a period with the gap", began, 1)
+		check("a later period", resumed, 0)
 	})
 }

@@ -362,7 +362,7 @@ export type AuditFault = {
   unread?: boolean
 }
 
-/** The disk space of the audit log on the node where it takes the most. It is up to a minute old, and absent until a node has measured its log after the start. */
+/** The disk space of the audit log on the node where it takes the most. Nodes measure it once a minute, and it is absent until the first of them has done so. */
 export type AuditLogSize = {
   node: string
   /** The estimated size in the node's files. */
@@ -1970,7 +1970,7 @@ export type KeyTrace = {
   actions: Array<TracedAction>
   /** Sentences about what the trace may lack. */
   warnings?: Array<string>
-  /** True if a part of the period could not be read or listed. The warnings say why. Entries that are older than `audit.keep` do not count. */
+  /** True if a part of the period could not be read or listed. The warnings say why. Without `since`, the period is that of `audit.keep`. */
   incomplete?: boolean
   /** The time from which the audit log is complete. It is absent unless entries of the period have been removed. */
   complete_since?: string

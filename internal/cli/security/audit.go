@@ -70,7 +70,7 @@ beginning of the period, that is later than --since, and the command warns.`,
 			err = c.ExportAudit(ctx, filter, io.MultiWriter(w, &end))
 			bar.Stop()
 			if from := end.End().Since; !filter.Since.IsZero() && from.After(filter.Since) {
-				in.Warn([]string{"The export lacks entries from before " + from.Format(time.RFC3339) + ", because the audit log no longer has them."})
+				in.Warn([]string{"The export may lack entries from before " + from.Format(time.RFC3339) + ", because the audit log has removed some."})
 			}
 			return err
 		},

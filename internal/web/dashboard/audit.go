@@ -63,7 +63,7 @@ func (b auditBody) Caller(id string) shownName {
 func (auditBody) Deed(e wire.AuditEntry) string { return deedOf(e.Request) }
 
 // ByNode reports whether a node has made an entry without a request.
-func (auditBody) ByNode(e wire.AuditEntry) bool { return e.Request == wire.AuditEarlyRemoval }
+func (auditBody) ByNode(e wire.AuditEntry) bool { return nodeDeeds[e.Request] != "" }
 
 // Object names what an entry concerns besides an account.
 func (b auditBody) Object(e wire.AuditEntry) string {

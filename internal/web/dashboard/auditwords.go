@@ -3,6 +3,7 @@ package dashboard
 import (
 	"strings"
 
+	"github.com/grantd/grantd/internal/audit"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -84,13 +85,19 @@ var deeds = map[string]string{
 	"rpc disconnect": "Disconnected an account",
 }
 
+// nodeDeeds has the entries that a node makes about the log itself. A time follows each text.
+var nodeDeeds = map[string]string{
+	audit.RequestEarlyRemoval: "Reached audit.max_size, and removed the entries before",
+	audit.RequestResumed:      "Turned its audit log on again, and had recorded nothing since",
+}
+
 // deedOf says what a request did. The proxy and gateways accept any method, so their requests are not in deeds.
 func deedOf(request string) string {
 	if text, ok := deeds[request]; ok {
 		return text
 	}
-	if request == wire.AuditEarlyRemoval {
-		return "Reached audit.max_size, and removed the entries before"
+	if text, ok := nodeDeeds[request]; ok {
+		return text
 	}
 	switch wire.AuditAction(request) {
 	case wire.ActionToken:

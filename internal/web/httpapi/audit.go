@@ -135,7 +135,7 @@ func (req *request) seesEntry(e *audit.Entry) bool {
 }
 
 // auditFilter returns a function that selects the entries which the caller may see and has asked for. An entry
-// about lost entries passes every filter, because those may have matched.
+// about missing entries passes every filter, because those may have matched.
 func (req *request) auditFilter(q url.Values) (func(*audit.Entry) bool, error) {
 	if action := q.Get("action"); action != "" && !slices.Contains(wire.AuditActions(), action) {
 		return nil, invalid("Query parameter action must be one of: %s.", strings.Join(wire.AuditActions(), ", "))
@@ -149,7 +149,7 @@ func (req *request) auditFilter(q url.Values) (func(*audit.Entry) bool, error) {
 		if e.At.Before(since) {
 			return false
 		}
-		return req.seesEntry(e) && (e.Lost > 0 || is("tenant", e.Tenant) && is("user", e.User) && is("account", e.Account) &&
+		return req.seesEntry(e) && (e.IsGap() || is("tenant", e.Tenant) && is("user", e.User) && is("account", e.Account) &&
 			(is("key", e.Key) || is("key", storedKeyOf(e.Key))) && is("action", wire.AuditAction(e.Request)))
 	}, nil
 }

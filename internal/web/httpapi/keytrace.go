@@ -61,6 +61,7 @@ func (t *tracer) run(suspect leak.Suspect) error {
 	if err := t.addObjects(); err != nil {
 		return err
 	}
+	t.warnOfEarlierObjects(suspect)
 	if strings.HasPrefix(suspect.Key, wire.PersonPrefix) && len(t.out.Objects)+len(t.out.Actions) == 0 {
 		t.warn("Nothing was found for this person. Check the period, and that the audit log names them in this way.")
 	}
@@ -71,6 +72,18 @@ func (t *tracer) run(suspect leak.Suspect) error {
 		t.warn("A node may run a release before 1.1.0, which accepts withdrawn secrets and ended links. Upgrade it, and trace again.")
 	}
 	return nil
+}
+
+// warnOfEarlierObjects keeps a period that is too short from hiding a key or a webhook.
+func (t *tracer) warnOfEarlierObjects(suspect leak.Suspect) {
+	if suspect.Since.IsZero() {
+		return
+	}
+	suspect.Since = time.Time{}
+	ever := leak.NewTrace(t.req.a.Registry.Keys, t.req.a.Registry.Webhooks, suspect)
+	if earlier := len(ever.Keys) + len(ever.Webhooks) - len(t.Keys) - len(t.Webhooks); earlier > 0 {
+		t.warn("Further keys or webhooks come from it, from before this period: %d. If the leak may be older, trace a longer period.", earlier)
+	}
 }
 
 func suspectOf(q url.Values) (s leak.Suspect, err error) {

@@ -52,8 +52,10 @@ func TestATraceIsCompleteOrSaysThatItIsNot(t *testing.T) {
 		"lost entries":                {prepare: func(w *apitest.World) { w.Audit.Record(audit.Entry{At: time.Now().Add(-day), Lost: 3}) }, plain: true, streamed: true, warn: true},
 		"removed before the period":   {prepare: removedUpTo(10 * day), period: 7 * day},
 		"removed early in the period": {prepare: removedUpTo(10 * day), period: 14 * day, plain: true, streamed: true, warn: true},
-		"removed early, no period":    {prepare: removedUpTo(10 * day), warn: true},
-		"expired in the period":       {prepare: removedUpTo(30 * day), period: 90 * day, warn: true},
+		"removed early, no period":    {prepare: removedUpTo(10 * day), plain: true, streamed: true, warn: true},
+		"expired in the period":       {prepare: removedUpTo(30 * day), period: 90 * day, plain: true, streamed: true, warn: true},
+		"expired, no period":          {prepare: removedUpTo(30 * day), warn: true},
+		"a period as long as keep":    {prepare: removedUpTo(30*day - time.Second), period: 30 * day, warn: true},
 		"a key among many changes": {actions: 2002, plain: true, prepare: func(w *apitest.World) {
 			at := time.Now().Add(-day)
 			for i := range 2000 {

@@ -13,7 +13,7 @@ import (
 const (
 	// traceRetries lets a streamed trace outlast the election of a leader.
 	traceRetries = 4
-	// keepSlack covers the differences between the nodes' clocks, when a removal is compared with audit.keep.
+	// keepSlack covers the differences between the nodes' clocks, when a period is as long as audit.keep.
 	keepSlack = time.Minute
 )
 
@@ -30,7 +30,7 @@ func (t *tracer) addActions(since time.Time) {
 			Since: since, Until: time.Now(), Limit: 1, Each: sums.add,
 			Needs: audit.Needs{"key": func(id string) bool { return t.MayInclude(storedKeyOf(id)) }},
 			Match: func(e *audit.Entry) bool {
-				return e.Lost > 0 || t.Includes(access.Maker{Key: storedKeyOf(e.Key), Version: e.KeyVersion, At: e.At})
+				return e.IsGap() || t.Includes(access.Maker{Key: storedKeyOf(e.Key), Version: e.KeyVersion, At: e.At})
 			},
 		})
 		more = false
@@ -53,8 +53,7 @@ func (t *tracer) find(s audit.Search) audit.Found {
 	return t.req.a.Audit.Find(t.req.r.Context(), s)
 }
 
-// addGaps says which actions of the period may be missing. What the operator has chosen not to record or to keep does
-// not make a trace incomplete.
+// addGaps says which actions of the period may be missing. Without a start, the period is that of audit.keep.
 func (t *tracer) addGaps(since time.Time, found audit.Found, sums *actionSums) {
 	keep := t.req.a.Audit.Keep()
 	if keep == 0 {
@@ -63,8 +62,13 @@ func (t *tracer) addGaps(since time.Time, found audit.Found, sums *actionSums) {
 	if found.CompleteSince.After(since) {
 		t.out.CompleteSince = wire.At(found.CompleteSince)
 		t.warn("The audit log is complete only from %s on, because older entries have been removed.", found.CompleteSince.Format(time.RFC3339))
-		removedEarly := keep > 0 && time.Since(found.CompleteSince) < keep-keepSlack
-		t.out.Incomplete = removedEarly && !since.IsZero()
+		if since.IsZero() {
+			since = time.Now().Add(-keep)
+		}
+		t.out.Incomplete = found.CompleteSince.After(since.Add(keepSlack))
+	}
+	if sums.wasOff {
+		t.warnIncomplete("A node's audit log was turned off in this period, so actions may be missing.")
 	}
 	if sums.lost {
 		t.warnIncomplete("The audit log has lost entries in this period, so actions may be missing.")
@@ -89,13 +93,14 @@ type actionSums struct {
 	limit  int
 	stream *traceStream
 	// givenKeys has the keys whose value a traced key has got, and the first time at which it did.
-	givenKeys map[string]time.Time
-	lost, cut bool
+	givenKeys         map[string]time.Time
+	lost, wasOff, cut bool
 }
 
 func (s *actionSums) add(e *audit.Entry) {
-	if e.Lost > 0 {
-		s.lost = true
+	if e.IsGap() {
+		s.lost = s.lost || e.Lost > 0
+		s.wasOff = s.wasOff || e.Request == audit.RequestResumed
 		return
 	}
 	action := actionOf(e)
