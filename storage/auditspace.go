@@ -50,21 +50,9 @@ func (l auditLog) bytesBetween(from, to uint64) (uint64, error) {
 
 // bytesBefore returns about how much of the files the records before a time take.
 func (l auditLog) bytesBefore(limit time.Time) (uint64, error) {
-	lo, hi := l.head.First, l.head.Next
-	for lo < hi {
-		middle := lo + (hi-lo)/2
-		page, err := l.group.AuditRecords(middle, 0)
-		if err != nil {
-			return 0, err
-		}
-		if len(page) > 0 && isBefore(page[0], limit) {
-			lo = middle + 1
-		} else {
-			hi = middle
-		}
-	}
-	if lo == l.head.First {
-		return 0, nil
+	lo, err := audit.FirstSince(l.group, l.head, limit)
+	if err != nil || lo == l.head.First {
+		return 0, err
 	}
 	// Each of these estimates can be too high: Pebble's counts whole blocks of keys, and the old records may be
 	// smaller than the average.
@@ -72,12 +60,6 @@ func (l auditLog) bytesBefore(limit time.Time) (uint64, error) {
 	all, allErr := l.bytesBetween(l.head.First, l.head.Next)
 	share := float64(lo-l.head.First) / float64(l.head.Next-l.head.First)
 	return min(estimate, uint64(share*float64(all))), errors.Join(err, allErr)
-}
-
-// isBefore is false for a record that cannot be read, because pruning stops there.
-func isBefore(s audit.Stored, limit time.Time) bool {
-	r, err := audit.Open(s.Sealed)
-	return err == nil && r.At.Before(limit)
 }
 
 // dropPruned cuts the records before the first one out of the tables. They are deleted already, so no read changes.

@@ -58,6 +58,15 @@ const (
 // IsGap reports whether an entry stands for others that the log lacks. Those may have matched any filter.
 func (e *Entry) IsGap() bool { return e.Lost > 0 || e.Request == RequestResumed }
 
+// isWithin reports whether an entry concerns a period. One about a time without recording concerns all of that time.
+func (e *Entry) isWithin(since, until time.Time) bool {
+	start := e.At
+	if e.Request == RequestResumed {
+		start, _ = time.Parse(time.RFC3339, e.ID) // The zero time is before every period.
+	}
+	return !e.At.Before(since) && start.Before(until)
+}
+
 // DescribeNarrowing returns the text for [Entry.Narrowing]. It is bounded, because callers choose it.
 func DescribeNarrowing(n model.Narrowing) string {
 	if n.IsZero() {

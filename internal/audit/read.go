@@ -49,7 +49,7 @@ func Read(r Records, q Query) (p Page, err error) {
 	}
 	first := max(q.From, p.Head.First)
 	if q.From == 0 {
-		if first, err = firstSince(r, p.Head, q.Since); err != nil {
+		if first, err = FirstSince(r, p.Head, q.Since); err != nil {
 			return p, err
 		}
 	}
@@ -63,9 +63,9 @@ func Read(r Records, q Query) (p Page, err error) {
 	return p, err
 }
 
-// firstSince returns the number of the first record that is not older than since. A record holds
+// FirstSince returns the number of the first record that is not older than since. A record holds
 // entries that are a little older than itself.
-func firstSince(r Records, h Head, since time.Time) (uint64, error) {
+func FirstSince(r Records, h Head, since time.Time) (uint64, error) {
 	var failed error
 	n := sort.Search(int(h.Next-h.First), func(i int) bool {
 		page, err := r.AuditRecords(h.First+uint64(i), 0)
@@ -157,7 +157,7 @@ type reader struct {
 func (r *reader) more(ctx context.Context) (bool, error) {
 	for {
 		for len(r.entries) > 0 {
-			if at := r.entries[0].At; !at.Before(r.since) && at.Before(r.until) {
+			if r.entries[0].isWithin(r.since, r.until) {
 				return true, nil
 			}
 			r.entries = r.entries[1:]

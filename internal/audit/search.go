@@ -215,7 +215,7 @@ func wholeBody(sealed []byte) ([]byte, bool) {
 // outside reports whether a stored record is whole, and has no entry from since to until.
 func outside(sealed []byte, since, until time.Time) bool {
 	body, whole := wholeBody(sealed)
-	return whole && !mayHave(body, "at", func(value string) bool {
+	return whole && !bytes.Contains(body, []byte(RequestResumed)) && !mayHave(body, "at", func(value string) bool {
 		at, err := time.Parse(time.RFC3339, value)
 		return err != nil || !at.Before(since) && at.Before(until)
 	})
@@ -282,7 +282,7 @@ func (f *finder) add(group uint16, record uint64, entries []Entry) {
 	defer f.mu.Unlock()
 	for i := range entries {
 		e := &entries[i]
-		if e.At.Before(f.Since) || !e.At.Before(f.Until) || !f.Match(e) {
+		if !e.isWithin(f.Since, f.Until) || !f.Match(e) {
 			continue
 		}
 		if f.Each != nil {

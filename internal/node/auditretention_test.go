@@ -119,8 +119,20 @@ func TestATimeWithoutTheAuditLogIsAGap(t *testing.T) {
 		restartWith(time.Hour)
 		check("a restart", began, 0)
 		restartWith(0)
+		if trace, err := c.Admin.TraceKey(t.Context(), "leaked", client.TraceFilter{}); err != nil || !trace.Incomplete {
+			t.Errorf("while the log is off, a trace warns %q: %v", trace.Warnings, err)
+		}
+		inside := client.AuditFilter{Since: time.Now(), Until: time.Now().Add(time.Second), Key: "leaked"}
 		restartWith(0)
 		restartWith(time.Hour)
+		for filter, want := range map[client.AuditFilter]int{inside: 1, {Since: began, Until: began.Add(time.Second), Key: "leaked"}: 0} {
+			var file bytes.Buffer
+			c.Must(c.Admin.ExportAudit(t.Context(), filter, &file))
+			page, err := c.Admin.SearchAudit(t.Context(), client.AuditSearch{AuditFilter: filter})
+			if err != nil || len(page.Entries) != want || bytes.Count(file.Bytes(), []byte(audit.RequestResumed)) != want {
+				t.Errorf("from %v on, a search finds %+v, and an export has %s: %v", filter.Since, page.Entries, &file, err)
+			}
+		}
 		resumed := time.Now()
 		restartWith(time.Hour)
 		check("a period with the gap", began, 1)

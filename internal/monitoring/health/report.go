@@ -45,6 +45,8 @@ type Report struct {
 	// measured that log.
 	StoreBytes uint64              `json:"store_bytes,omitempty"`
 	AuditLog   *retention.Forecast `json:"audit_log,omitempty"`
+	// AuditOff is set if the node records nothing in the audit log.
+	AuditOff bool `json:"audit_off,omitempty"`
 	// DamagedLogs are the paths of the write-ahead logs that have lost acknowledged writes.
 	DamagedLogs []string `json:"damaged_logs,omitempty"`
 	// Certificates has the end of each certificate by its setting, such as "http.tls".

@@ -12,6 +12,7 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/audit"
+	"github.com/grantd/grantd/internal/monitoring/health"
 	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 )
 
@@ -44,12 +45,16 @@ func TestATraceIsCompleteOrSaysThatItIsNot(t *testing.T) {
 		actions               int
 		plain, streamed, warn bool
 	}{
-		"few reads":                   {prepare: reads(2000), actions: 2000},
-		"more than fit into a line":   {prepare: reads(20_001), actions: 20_001, plain: true},
-		"a slow log":                  {prepare: func(w *apitest.World) { w.Audit.FindTakes = 5 * time.Minute }, plain: true},
-		"a part cannot be read":       {prepare: func(w *apitest.World) { w.Audit.Unread = []uint16{1} }, plain: true, streamed: true, warn: true},
-		"a leader does not answer":    {prepare: func(w *apitest.World) { w.Audit.FromReplica = []uint16{1} }, plain: true, streamed: true, warn: true},
-		"lost entries":                {prepare: func(w *apitest.World) { w.Audit.Record(audit.Entry{At: time.Now().Add(-day), Lost: 3}) }, plain: true, streamed: true, warn: true},
+		"few reads":                 {prepare: reads(2000), actions: 2000},
+		"more than fit into a line": {prepare: reads(20_001), actions: 20_001, plain: true},
+		"a slow log":                {prepare: func(w *apitest.World) { w.Audit.FindTakes = 5 * time.Minute }, plain: true},
+		"a part cannot be read":     {prepare: func(w *apitest.World) { w.Audit.Unread = []uint16{1} }, plain: true, streamed: true, warn: true},
+		"a leader does not answer":  {prepare: func(w *apitest.World) { w.Audit.FromReplica = []uint16{1} }, plain: true, streamed: true, warn: true},
+		"lost entries":              {prepare: func(w *apitest.World) { w.Audit.Record(audit.Entry{At: time.Now().Add(-day), Lost: 3}) }, plain: true, streamed: true, warn: true},
+		"a node is away":            {prepare: func(w *apitest.World) { w.Facts = nil }, warn: true},
+		"a node records nothing": {plain: true, streamed: true, warn: true, prepare: func(w *apitest.World) {
+			w.Facts = func(f *health.Facts) { f.Away, f.Reports[0].AuditOff = nil, true }
+		}},
 		"removed before the period":   {prepare: removedUpTo(10 * day), period: 7 * day},
 		"removed early in the period": {prepare: removedUpTo(10 * day), period: 14 * day, plain: true, streamed: true, warn: true},
 		"removed early, no period":    {prepare: removedUpTo(10 * day), plain: true, streamed: true, warn: true},
@@ -68,6 +73,7 @@ func TestATraceIsCompleteOrSaysThatItIsNot(t *testing.T) {
 		t.Run(what, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				w := apitest.NewWorld(t)
+				w.Silent, w.Facts = nil, func(f *health.Facts) { f.Away = nil }
 				c.prepare(w)
 				api, err := client.New("http://127.0.0.1", apitest.AdminKey, client.Options{HTTP: &http.Client{Transport: recordedTransport{w.Handler}, Timeout: time.Minute}})
 				if err != nil {

@@ -2,6 +2,9 @@ package httpapi
 
 import (
 	"cmp"
+	"context"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/grantd/grantd/internal/audit"
@@ -55,15 +58,12 @@ func (t *tracer) find(s audit.Search) audit.Found {
 
 // addGaps says which actions of the period may be missing. Without a start, the period is that of audit.keep.
 func (t *tracer) addGaps(since time.Time, found audit.Found, sums *actionSums) {
-	keep := t.req.a.Audit.Keep()
-	if keep == 0 {
-		t.warn("The audit log is turned off on this node, so actions may be missing.")
-	}
+	t.addGapsOfNodes()
 	if found.CompleteSince.After(since) {
 		t.out.CompleteSince = wire.At(found.CompleteSince)
 		t.warn("The audit log is complete only from %s on, because older entries have been removed.", found.CompleteSince.Format(time.RFC3339))
 		if since.IsZero() {
-			since = time.Now().Add(-keep)
+			since = time.Now().Add(-t.req.a.Audit.Keep())
 		}
 		t.out.Incomplete = found.CompleteSince.After(since.Add(keepSlack))
 	}
@@ -78,6 +78,25 @@ func (t *tracer) addGaps(since time.Time, found audit.Found, sums *actionSums) {
 		t.warnIncomplete("Not all actions could be read, because nodes did not answer. Trace again when grantd status shows all nodes.")
 	case unread || sums.cut:
 		t.warnIncomplete("Not all actions could be read and listed. Name a shorter period, or use grantd audit export --by for each key.")
+	}
+}
+
+// addGapsOfNodes names the nodes that record nothing, or that may hold entries which they could not store.
+func (t *tracer) addGapsOfNodes() {
+	ctx, cancel := context.WithTimeout(t.req.r.Context(), t.req.a.timeout)
+	defer cancel()
+	facts, silent, err := t.req.a.Health(ctx, wire.All)
+	if err != nil {
+		t.warnIncomplete("It is not known whether all nodes record their requests. Trace again when grantd status works.")
+		return
+	}
+	for _, r := range facts.Reports {
+		if r.AuditOff {
+			t.warnIncomplete("The audit log is turned off on node %s, so actions may be missing.", r.Node)
+		}
+	}
+	if away := slices.Concat(facts.Away, silent); len(away) > 0 {
+		t.warn("No contact with %s. The last actions at such a node are missing if it could not store them.", strings.Join(away, ", "))
 	}
 }
 
