@@ -107,7 +107,7 @@ public class Calls {
         var key = keys.createKey(new NewKey().tenant("acme").addPermissionsItem(NewKey.PermissionsEnum.TOKENS_READ));
         new AccountsApi(client(key.getKey())).getToken("acme", "crm", null, null, null, null, null);
         keys.mintKey(new NewMintedKey().tenant("acme").addPermissionsItem(NewMintedKey.PermissionsEnum.PROXY));
-        assert !keys.listKeys(null, null).getKeys().isEmpty();
+        assert !keys.listKeys(null, null, null).getKeys().isEmpty();
         keys.deleteKey(key.getId(), null);
     }
 
