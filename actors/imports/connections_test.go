@@ -174,8 +174,8 @@ func TestTheConnectionLogSaysWhatEarlierVersionsMayHaveLeftOut(t *testing.T) {
 			l.isOld = seed%2 == 0
 			for step := range 80 {
 				l.step()
-				if flaw := l.flaw(); flaw != "" {
-					t.Fatalf("seed %d, step %d: %s:\n got %v\nwant %v", seed, step, flaw, *l.log(), l.want)
+				if mismatch := l.mismatch(); mismatch != "" {
+					t.Fatalf("seed %d, step %d: %s:\n got %v\nwant %v", seed, step, mismatch, *l.log(), l.want)
 				}
 				l.isOld = l.isOld != (l.rng.IntN(10) == 0)
 			}
@@ -183,7 +183,7 @@ func TestTheConnectionLogSaysWhatEarlierVersionsMayHaveLeftOut(t *testing.T) {
 	})
 }
 
-func (l *life) flaw() string {
+func (l *life) mismatch() string {
 	log := l.log()
 	if log == nil {
 		return ""
