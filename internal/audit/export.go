@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/audit/signature"
+	"github.com/grantd/grantd/internal/time/instant"
 )
 
 // purposeExport is the purpose of the signature of an export.
@@ -52,10 +53,7 @@ func (e *Export) Add(entry any) error {
 
 // CompleteOnlySince shortens the period that the last line names, if the log lacks its beginning.
 func (e *Export) CompleteOnlySince(at time.Time) {
-	e.end.Since = later(e.end.Since, at.UTC())
-	if e.end.Since.After(e.end.Until) {
-		e.end.Since = e.end.Until
-	}
+	e.end.Since = instant.Min(instant.Max(e.end.Since, at.UTC()), e.end.Until)
 }
 
 // Close writes the last line.

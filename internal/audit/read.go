@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/audit/signature"
+	"github.com/grantd/grantd/internal/time/instant"
 )
 
 // pageBytes is about how large a page of records is.
@@ -103,7 +104,7 @@ func Entries(ctx context.Context, logs Logs, since, until time.Time, needs Needs
 	}
 	err = merge(ctx, all, fn)
 	for _, r := range all {
-		completeSince = later(completeSince, r.completeSince)
+		completeSince = instant.Max(completeSince, r.completeSince)
 	}
 	return completeSince, err
 }
@@ -168,7 +169,7 @@ func (r *reader) more(ctx context.Context) (bool, error) {
 				return false, fmt.Errorf("audit log of group %d: %w", r.group, err)
 			}
 			if r.query.From < page.Head.First { // Later removals concern only records that have been read.
-				r.completeSince = later(r.completeSince, page.CompleteSince(r.logs.Keep()))
+				r.completeSince = instant.Max(r.completeSince, page.CompleteSince(r.logs.Keep()))
 			}
 			if r.records = page.Records; len(r.records) == 0 {
 				return false, nil

@@ -3,6 +3,8 @@ package audit
 import (
 	"context"
 	"time"
+
+	"github.com/grantd/grantd/internal/time/instant"
 )
 
 // One step removes at most this many records, and about this many bytes. A longer step would often be overtaken by
@@ -42,7 +44,7 @@ func (l *Log) RemoveBefore(ctx context.Context, s Store, limit time.Time) (remov
 			}
 			removed++
 			h.First = stored.Number + 1
-			step.Removal = Removal{First: h.First, CompleteSince: later(step.Removal.CompleteSince, at.Add(clockSlack))}
+			step.Removal = Removal{First: h.First, CompleteSince: instant.Max(step.Removal.CompleteSince, at.Add(clockSlack))}
 		}
 		return removed > 0, nil
 	})
@@ -79,12 +81,5 @@ func (p *Page) CompleteSince(keep time.Duration) time.Time {
 	if p.Head.First <= max(p.Removal.First, 1) {
 		return p.Removal.CompleteSince
 	}
-	return later(p.Removal.CompleteSince, time.Now().UTC().Add(-keep))
-}
-
-func later(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
+	return instant.Max(p.Removal.CompleteSince, time.Now().UTC().Add(-keep))
 }

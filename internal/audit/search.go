@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/grantd/grantd/internal/time/instant"
 	"github.com/grantd/grantd/internal/time/retry"
 )
 
@@ -266,7 +267,7 @@ func (f *finder) page(ctx context.Context, group uint16, q Query) (Page, error) 
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.found.CompleteSince = later(f.found.CompleteSince, page.CompleteSince(f.logs.Keep()))
+	f.found.CompleteSince = instant.Max(f.found.CompleteSince, page.CompleteSince(f.logs.Keep()))
 	if !slices.Contains(f.found.Nodes, page.Node) {
 		f.found.Nodes = append(f.found.Nodes, page.Node)
 	}

@@ -106,7 +106,7 @@ var importRules = []importRule{
 	{folder: "envelope", never: []string{"net/http", "net"}},
 	{folder: "envelope/kms", ours: []string{"envelope", "internal/outgoing", "internal/input/textfile"}},
 	{folder: "internal/audit/actions", ours: []string{"wire"}},
-	{folder: "internal/audit", ours: []string{"internal/cache", "internal/model", "internal/time/retry", "internal/audit/signature"}, never: []string{"net"}},
+	{folder: "internal/audit", ours: []string{"internal/cache", "internal/model", "internal/time/instant", "internal/time/retry", "internal/audit/signature"}, never: []string{"net"}},
 	{folder: "internal/audit/retention", ours: []string{"internal/model", "internal/audit"}, never: []string{"net"}},
 	{folder: "storage", never: []string{ours("envelope"), tink, raft}},
 	{folder: "internal/providerwebhook", ours: []string{"internal/model", "internal/catalog", "internal/input/clean"}},
