@@ -144,6 +144,8 @@ type Account struct {
 	// Present and true if the shard's leader could not be reached, and another node answered from its own
 	// copy. The leader may have newer data.
 	Replica bool `json:"replica,omitempty" schema:"true"`
+
+	Revocations *AccountRevocations `json:"revocations,omitempty"` // only from the HTTP call that gets a single account
 }
 
 // CallFailure is a period in which calls to the provider's API failed with one status and one error code.

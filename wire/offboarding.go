@@ -73,6 +73,9 @@ type Revocation struct {
 	DoneAt  Time   `json:"done_at"`
 	// True if the same request with `once` still returns this revocation.
 	Open bool `json:"open,omitempty"`
+	// Why revocations of the selected grants fail or wait. Only a GET returns this field, until the stage is `done`.
+	// It leaves out the shards whose leaders have not answered in time.
+	Delays []RevocationDelay `json:"delays,omitempty"`
 }
 
 // RevocationList is a list of mass revocations, the newest first.
@@ -99,6 +102,20 @@ type RevocationReport struct {
 	// refused. All outcomes but `revoked` are reasons why a grant may still be valid. `not_counted` is a number of
 	// accounts, which may have had further grants before grantd counted them.
 	OtherGrants map[string]int `json:"other_grants,omitempty"`
+	// The grants of links, exchanges and installs that never got an account. `other_grants` includes their counts.
+	GrantsWithoutAccount []GrantsWithoutAccount `json:"grants_without_account,omitempty"`
+}
+
+// GrantsWithoutAccount describes the grants of one tenant and one integration that never got an account.
+type GrantsWithoutAccount struct {
+	// The tenant for which the grants were meant. It is empty for unclaimed installs.
+	Tenant string `json:"tenant"`
+	// The integration's id.
+	Integration string `json:"integration"`
+	// The number of grants with each outcome. All outcomes but `revoked` are reasons why a grant may still be valid.
+	OtherGrants map[string]int `json:"other_grants"`
+	// A page of the provider on which the customer can revoke a grant.
+	HelpURL string `json:"help_url,omitempty"`
 }
 
 // RevokedGrant describes what has become of one account's grant.
@@ -147,6 +164,10 @@ type TenantDeletion struct {
 	OtherGrants map[string]int `json:"other_grants,omitempty"`
 	// What is left, and until when. It is absent until the deletion is done.
 	Remains []Remainder `json:"remains,omitempty"`
+	// Why revocations of the selected grants fail or wait. Only a GET returns this field, until the stage is `done`.
+	// It leaves out the shards whose leaders have not answered in time. A key that does not see all accounts gets no
+	// delay that depends on who else holds a grant.
+	Delays []RevocationDelay `json:"delays,omitempty"`
 }
 
 // DeletionReceipt is the confirmation that a tenant, or one of its users, was deleted.

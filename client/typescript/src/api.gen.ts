@@ -120,6 +120,7 @@ export type Account = {
   git_url?: string
   /** Present and true if the shard's leader could not be reached, and another node answered from its own copy. The leader may have newer data. */
   replica?: true
+  revocations?: AccountRevocations
 }
 
 /** A change of an account. It needs at least one field, and a session can send only `name`. */
@@ -230,6 +231,18 @@ export type AccountPatch = {
   git_url?: unknown
   /** Read-only. It is accepted so that you can send back the answer of a GET. */
   replica?: unknown
+  /** Read-only. It is accepted so that you can send back the answer of a GET. */
+  revocations?: unknown
+}
+
+/** What has become of the grants that an account has given up. Only the call that gets a single account returns it. It is absent if there are no such grants, or if the shard's leader has not said in time. */
+export type AccountRevocations = {
+  /** The grant of the last disconnect. It is absent if no disconnect is known. */
+  last?: GrantRevocation
+  /** The other grants whose tokens are still stored, and the latest finished ones, newest first. Only keys for all accounts get this field. */
+  earlier?: Array<GrantRevocation>
+  /** The number of all grants besides `last` with each outcome, as in a revocation's report. Only keys for all accounts get this field. */
+  other_grants?: Record<string, number>
 }
 
 /** The query of `GET /v1/accounts`. */
@@ -1578,6 +1591,39 @@ export type FleetStatus = {
   more?: boolean
   /** True if findings or accounts may be missing, because a node did not report or not all accounts were counted. `healthy` then covers only the rest. */
   incomplete?: boolean
+}
+
+/** What has become of one grant that an account has given up. */
+export type GrantRevocation = {
+  /** How the account gave the grant up. Later versions can add values. */
+  origin?: string
+  /** The integration to which the grant was given. */
+  integration?: string
+  /** `pending`, `revoked`, `refused`, `no_way`, `ended`, `kept` or `unknown`, as in a revocation's report. A key that does not see all accounts gets `released` if the outcome depends on who else holds the grant. Later versions can add values. */
+  outcome: string
+  /** A code of the provider or of grantd. While the outcome is `pending`, it is the reason of the delay, if any. */
+  reason?: string
+  /** When the outcome became known. With `pending` and `released`, it is when the account gave the grant up. */
+  at?: string
+  last_answer?: RevocationAnswer
+  /** When grantd will next try a pending revocation. */
+  next_try_at?: string
+  /** When grantd will give up a pending revocation, and destroy the tokens. */
+  deadline?: string
+  /** What to do about a delay, for people. */
+  advice?: string
+}
+
+/** The grants of one tenant and one integration that never got an account. */
+export type GrantsWithoutAccount = {
+  /** The tenant for which the grants were meant. It is empty for unclaimed installs. */
+  tenant: string
+  /** The integration's id. */
+  integration: string
+  /** The number of grants with each outcome. All outcomes but `revoked` are reasons why a grant may still be valid. */
+  other_grants: Record<string, number>
+  /** A page of the provider on which the customer can revoke a grant. */
+  help_url?: string
 }
 
 /** How far an account's move between grantd and another system has come. */
@@ -3438,6 +3484,37 @@ export type Revocation = {
   done_at: (string | null)
   /** True if the same request with `once` still returns this revocation. */
   open?: boolean
+  /** Why revocations of the selected grants fail or wait. Only a GET returns this field, until the stage is `done`. It leaves out the shards whose leaders have not answered in time. */
+  delays?: Array<RevocationDelay>
+}
+
+/** The last request for a revocation that has failed. */
+export type RevocationAnswer = {
+  /** When the request failed. */
+  at?: string
+  /** The provider's HTTP status. It is absent if there was no answer. */
+  status?: number
+  /** An error code of the provider or of grantd, such as `invalid_client`. */
+  code?: string
+}
+
+/** An integration's pending revocations that fail or wait for the same reason. */
+export type RevocationDelay = {
+  /** The integration's id. */
+  integration: string
+  /** `request_failed`, `refresh_under_way`, `person_unknown`, `unidentified_account`, `holders_unknown` or `organisations`. Later versions can add values. */
+  reason: string
+  last_answer?: RevocationAnswer
+  /** The number of revocations. */
+  count: number
+  /** The account of the oldest revocation, as `tenant/id`. It need not exist if the grant came from a link. */
+  account?: string
+  /** When the oldest revocation began. */
+  since?: string
+  /** When grantd will give up the oldest revocation, and destroy its tokens. */
+  deadline?: string
+  /** What to do, for people. */
+  advice?: string
 }
 
 /** A list of mass revocations, the newest first. */
@@ -3484,6 +3561,8 @@ export type RevocationReport = {
   totals: Record<string, number>
   /** The number of the accounts' other grants with each outcome. These are grants that were replaced or refused. All outcomes but `revoked` are reasons why a grant may still be valid. `not_counted` is a number of accounts, which may have had further grants before grantd counted them. */
   other_grants?: Record<string, number>
+  /** The grants of links, exchanges and installs that never got an account. `other_grants` includes their counts. */
+  grants_without_account?: Array<GrantsWithoutAccount>
 }
 
 /** What has become of one account's grant. */
@@ -3734,6 +3813,8 @@ export type TenantDeletion = {
   other_grants?: Record<string, number>
   /** What is left, and until when. It is absent until the deletion is done. */
   remains?: Array<Remainder>
+  /** Why revocations of the selected grants fail or wait. Only a GET returns this field, until the stage is `done`. It leaves out the shards whose leaders have not answered in time. A key that does not see all accounts gets no delay that depends on who else holds a grant. */
+  delays?: Array<RevocationDelay>
 }
 
 /** A page of tenants. */

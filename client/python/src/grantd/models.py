@@ -161,6 +161,26 @@ class AccountInfo:
     replica: bool = False
     """Present and true if the shard's leader could not be reached, and another node answered from
     its own copy. The leader may have newer data."""
+    revocations: AccountRevocations | None = None
+    """What has become of the grants that an account has given up. Only the call that gets a single
+    account returns it. It is absent if there are no such grants, or if the shard's leader has not
+    said in time."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccountRevocations:
+    """What has become of the grants that an account has given up. Only the call that gets a single
+    account returns it. It is absent if there are no such grants, or if the shard's leader has not
+    said in time."""
+
+    last: GrantRevocation | None = None
+    """The grant of the last disconnect. It is absent if no disconnect is known."""
+    earlier: list[GrantRevocation] = field(default_factory=list)
+    """The other grants whose tokens are still stored, and the latest finished ones, newest first.
+    Only keys for all accounts get this field."""
+    other_grants: dict[str, int] = field(default_factory=dict)
+    """The number of all grants besides `last` with each outcome, as in a revocation's report. Only
+    keys for all accounts get this field."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -324,6 +344,34 @@ class Exchanged:
     result: str
     """What the request has done. With `unchanged`, nothing was sent to the provider: the account
     works without the token, or an earlier request with the same code has connected it."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class GrantRevocation:
+    """What has become of one grant that an account has given up."""
+
+    origin: str | None = None
+    """How the account gave the grant up. Later versions can add values."""
+    integration: str | None = None
+    """The integration to which the grant was given."""
+    outcome: str
+    """`pending`, `revoked`, `refused`, `no_way`, `ended`, `kept` or `unknown`, as in a revocation's
+    report. A key that does not see all accounts gets `released` if the outcome depends on who else
+    holds the grant. Later versions can add values."""
+    reason: str | None = None
+    """A code of the provider or of grantd. While the outcome is `pending`, it is the reason of the
+    delay, if any."""
+    at: datetime | None = None
+    """When the outcome became known. With `pending` and `released`, it is when the account gave the
+    grant up."""
+    last_answer: RevocationAnswer | None = None
+    """The last request for a revocation that has failed."""
+    next_try_at: datetime | None = None
+    """When grantd will next try a pending revocation."""
+    deadline: datetime | None = None
+    """When grantd will give up a pending revocation, and destroy the tokens."""
+    advice: str | None = None
+    """What to do about a delay, for people."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -523,6 +571,18 @@ class Retry:
     anyway."""
     detail: str | None = None
     """Tells people why a retry is impossible."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RevocationAnswer:
+    """The last request for a revocation that has failed."""
+
+    at: datetime | None = None
+    """When the request failed."""
+    status: int | None = None
+    """The provider's HTTP status. It is absent if there was no answer."""
+    code: str | None = None
+    """An error code of the provider or of grantd, such as `invalid_client`."""
 
 
 @dataclass(frozen=True, kw_only=True)
