@@ -42,15 +42,9 @@ func (s *System) HoldersInShard(ctx context.Context, shard int, q model.GrantQue
 	if err != nil {
 		return 0, err
 	}
-	if id, ok := bytes.CutPrefix(q.ID, []byte(unidentifiedGrant)); ok {
-		n, err := sh.countUnidentified(ctx, string(id))
-		return min(n, q.AtMost), err
-	}
-	if id, ok := bytes.CutPrefix(q.ID, []byte(anyGrant)); ok {
-		if sh.mayHold(func(c model.Count) bool { return c.Integration == string(id) && c.State == model.StateActive }) {
-			return 1, nil
-		}
-		return 0, nil
+	translateIDs(&q)
+	if q.Candidates.Integration != "" {
+		return sh.countCandidates(ctx, q)
 	}
 	if q.Resume {
 		if err := sh.revoker.ResumeGrant(ctx, q.ID); err != nil {

@@ -85,7 +85,7 @@ func (a *account) commit(d *protocol.Draft) error {
 	}
 	rev, err := a.shard.store.Commit(sys.commitContext(), *change)
 	a.shard.revoker.Index(change.Revoke...)
-	a.shard.indexUnidentified(&change.After)
+	a.shard.candidates.Load().noteWrite(&change.After, err == nil)
 	if err != nil {
 		sys.counters.CommitFailures.Add(1)
 		a.loaded = false

@@ -183,8 +183,8 @@ type shard struct {
 	newTokens schedule.TokenRate
 	// revoker ends grants of disconnected accounts at their providers.
 	revoker *revocation.Revoker
-	// unidentified is nil until this node leads the shard.
-	unidentified atomic.Pointer[unidentifiedIndex]
+	// candidates is nil until this node leads the shard.
+	candidates atomic.Pointer[candidateIndex]
 	// awaitsLookupSearch is set while the shard is in the system's lookupSearches.
 	awaitsLookupSearch atomic.Bool
 	// lookupSearchDone is set once such a search is complete. Leading the shard again then causes no other.
@@ -289,7 +289,7 @@ func (s *System) Lead(shard int, term uint64) {
 	sh := s.shards[shard]
 	sh.ledSince.Store(new(time.Now()))
 	sh.revoker.ResetIndex()
-	sh.unidentified.Store(newUnidentifiedIndex())
+	sh.candidates.Store(newCandidateIndex(sh))
 	sh.tell(leadShard{term})
 	sh.term.Store(term)
 	sh.sched.Start()
@@ -343,7 +343,7 @@ func (s *System) forgetIntegration(id string) {
 	s.omittingNames.Delete(id)
 	s.firstRefreshes.Forget(id)
 	for _, sh := range s.shards {
-		if x := sh.unidentified.Load(); x != nil {
+		if x := sh.candidates.Load(); x != nil {
 			x.forget(id)
 		}
 	}

@@ -2,172 +2,149 @@ package actors
 
 import (
 	"context"
-	"errors"
-	"maps"
-	"slices"
-	"sync"
+	"math"
 	"time"
 
 	"github.com/grantd/grantd/actors/protocol"
+	"github.com/grantd/grantd/internal/catalog/hosts"
 	"github.com/grantd/grantd/internal/catalog/revocationrules"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
-// An account whose person grantd is still asking for may hold any grant of its OAuth client. This file finds such
-// accounts, so that revocations can wait for them (I9).
+// Two grants cannot be compared by their ids until the provider has named both people. This file finds the candidates:
+// the accounts that may turn out to share a grant, and for which its revocation therefore waits (I9).
 
-// One of these and an integration's id together are the id under which shards count those accounts, or all active ones.
-// It is longer than the id of a real grant, so nodes before 1.3.0 find no holder.
 const (
-	unidentifiedGrant = "the unidentified grants of the integration "
-	anyGrant          = "the grants of all active accounts of the integration "
+	// maxLookupsPerShard bounds the lookups that one check of a revocation causes.
+	maxLookupsPerShard = 8
+	// maxTokenComparisons bounds the accounts of a shard whose tokens one query opens. Any further account is a candidate.
+	maxTokenComparisons = 128
 )
 
-// maxLookupsPerQuery bounds the lookups that one try of a revocation causes in a shard.
-const maxLookupsPerQuery = 8
-
-func (r revokerAccounts) UnidentifiedGrants(in *integration.Integration) [][]byte {
-	return r.idsForClient(unidentifiedGrant, in)
+// HasUnidentified reports whether an account that awaits its person could share a grant.
+func (r revokerAccounts) HasUnidentified(ctx context.Context, grant *model.Account) (bool, error) {
+	return r.shard.sys.hasCandidate(ctx, grant, model.Candidates{Unidentified: true})
 }
 
-func (r revokerAccounts) AllGrants(in *integration.Integration) [][]byte {
-	return r.idsForClient(anyGrant, in)
+// HasPossibleHolder reports whether an active account could share a grant whose own person is unknown.
+func (r revokerAccounts) HasPossibleHolder(ctx context.Context, grant *model.Account) (bool, error) {
+	return r.shard.sys.hasCandidate(ctx, grant, model.Candidates{})
 }
 
-// idsForClient returns an id for each integration that a revocation with another's OAuth client could reach.
-func (r revokerAccounts) idsForClient(prefix string, in *integration.Integration) (ids [][]byte) {
+// LookUpUnidentified queues the lookups that are due for some of the accounts that HasUnidentified finds.
+func (r revokerAccounts) LookUpUnidentified(ctx context.Context, grant *model.Account) {
 	sys := r.shard.sys
-	if sys.describe == nil {
+	for _, q := range sys.candidateQueries(ctx, grant, model.Candidates{Unidentified: true, LookUp: true}) {
+		q.AtMost = math.MaxInt32   // so that every shard is asked
+		_, _ = sys.holders(ctx, q) // The revocation's next check asks again.
+	}
+}
+
+func (s *System) hasCandidate(ctx context.Context, grant *model.Account, which model.Candidates) (bool, error) {
+	for _, q := range s.candidateQueries(ctx, grant, which) {
+		if n, err := s.holders(ctx, q); n > 0 || err != nil {
+			return n > 0, err
+		}
+	}
+	return false, nil
+}
+
+// candidateQueries returns a query for each integration whose accounts could share a grant.
+func (s *System) candidateQueries(ctx context.Context, grant *model.Account, which model.Candidates) (queries []model.GrantQuery) {
+	if s.describe == nil {
 		return nil
 	}
+	in := s.integration(grant.Integration)
+	q := model.GrantQuery{But: grant.Ref, AtMost: 1, Candidates: which}
+	q.Candidates.Server = hosts.GrantServer(&in.Entry, grant.Variables)
+	// A replaced grant is also kept for an account of the same person that has other tokens.
+	if revocationrules.Of(&in.Entry).RevokesSingleTokens() && !grant.Replaced {
+		if renewal, access, err := (secrets{s}).OpenBoth(ctx, *grant); err == nil {
+			q.TokenHashes = q.HashTokens(renewal, access)
+		}
+	}
+	for _, id := range s.integrationsReachedBy(in) {
+		q.Candidates.Integration = id
+		queries = append(queries, q)
+	}
+	return queries
+}
+
+// integrationsReachedBy returns the integrations whose grants a revocation with the OAuth client of in could reach.
+func (s *System) integrationsReachedBy(in *integration.Integration) (ids []string) {
 	rules := revocationrules.Of(&in.Entry)
 	family := rules.RevokedClients(in.ClientID)
-	candidates := sys.integrations.WithClient(in.ClientID)
+	others := s.integrations.WithClient(in.ClientID)
 	if family != "" { // Only this entry's pattern says which clients belong together, so no index has them.
-		candidates = sys.integrations.All()
+		others = s.integrations.All()
 	}
-	for _, other := range candidates {
+	for _, other := range others {
 		if other.Entry.TokenURL != in.Entry.TokenURL {
 			continue
 		}
 		if other.ClientID == in.ClientID || family != "" && family == rules.RevokedClients(other.ClientID) {
-			ids = append(ids, []byte(prefix+other.ID))
+			ids = append(ids, other.ID)
 		}
 	}
 	return ids
 }
 
-// unidentifiedIndex has a shard's accounts that may await their person, during one term of its leader. It reads the
-// accounts of an integration when the first revocation asks for them. An entry is only a hint.
-type unidentifiedIndex struct {
-	// turn is held while the store is read, which pauses, so it cannot be a mutex.
-	turn chan struct{}
-
-	mu     sync.Mutex
-	isRead map[string]bool                   // by integration
-	refs   map[string]map[model.Ref]struct{} // by integration
-}
-
-func newUnidentifiedIndex() *unidentifiedIndex {
-	return &unidentifiedIndex{turn: make(chan struct{}, 1), isRead: map[string]bool{}, refs: map[string]map[model.Ref]struct{}{}}
-}
-
-// forget drops the entries of a deleted integration.
-func (x *unidentifiedIndex) forget(id string) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	delete(x.isRead, id)
-	delete(x.refs, id)
-}
-
-// awaitsPerson reports whether a lookup may soon name the person of an account. A refresh can do that too, but waiting
-// for one would let every import delay revocations while nothing fails.
-func (s *System) awaitsPerson(rec *model.Account) bool {
-	return protocol.AwaitsPerson(rec, time.Now()) && canBeAsked(s.integration(rec.Integration))
-}
-
-// indexUnidentified must follow each write of a record, even if that has failed.
-func (sh *shard) indexUnidentified(rec *model.Account) {
-	x := sh.unidentified.Load()
-	if x == nil || !sh.sys.awaitsPerson(rec) {
-		return
+// countCandidates answers a query for [model.Candidates].
+func (sh *shard) countCandidates(ctx context.Context, q model.GrantQuery) (int, error) {
+	which := q.Candidates
+	in := sh.sys.integration(which.Integration)
+	isActive := func(c model.Count) bool { return c.Integration == which.Integration && c.State == model.StateActive }
+	switch {
+	case which.Unidentified:
+	case !sh.mayHold(isActive):
+		return 0, nil
+	case len(q.TokenHashes) == 0 && (which.Server == "" || len(in.Entry.URLVariables) == 0):
+		return 1, nil // Nothing tells the accounts apart.
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	if refs := x.refs[rec.Integration]; refs != nil {
-		refs[rec.Ref] = struct{}{}
+	if in == deleted {
+		return 0, nil
 	}
-}
-
-// readUnidentified adds the stored accounts of an integration to the index, once. It continues after the caller's
-// timeout, so that the next try gets an answer however large the shard is.
-func (sh *shard) readUnidentified(ctx context.Context, x *unidentifiedIndex, id string) error {
-	select {
-	case x.turn <- struct{}{}:
-		defer func() { <-x.turn }()
-	case <-ctx.Done():
-		return ctx.Err()
-	}
-	x.mu.Lock()
-	if x.isRead[id] {
-		x.mu.Unlock()
-		return nil
-	}
-	x.refs[id] = make(map[model.Ref]struct{})
-	x.mu.Unlock()
-	isCurrent := func() bool { return sh.owned() && sh.unidentified.Load() == x }
-	err := sh.yielding().Search(model.Query{Integration: id}, nil, func(a model.Account) bool {
-		sh.indexUnidentified(&a)
-		return isCurrent()
-	})
-	if err == nil && !isCurrent() {
-		err = model.ErrNotOwner
-	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	if x.refs[id] != nil { // Otherwise the integration was deleted meanwhile.
-		x.isRead[id] = err == nil
-	}
-	return err
-}
-
-// countUnidentified counts some of an integration's accounts that await their person, and queues their lookups.
-func (sh *shard) countUnidentified(ctx context.Context, id string) (n int, err error) {
-	x := sh.unidentified.Load()
-	if err := sh.readUnidentified(ctx, x, id); err != nil {
+	set, err := sh.candidates.Load().read(ctx, in, which.Unidentified)
+	if err != nil {
 		return 0, err
 	}
-	x.mu.Lock()
-	refs := slices.Collect(maps.Keys(x.refs[id]))
-	x.mu.Unlock()
-	for i := 0; i < len(refs) && n < maxLookupsPerQuery; i++ {
-		rec, awaits, err := sh.checkUnidentified(x, id, refs[i])
-		if err != nil {
-			return 0, err
-		}
-		if !awaits {
-			continue
-		}
-		n++
-		if rec.CanServe(0, time.Now()) {
-			sh.sys.queueLookup(accountLookup{rec: &rec, person: true})
-		}
+	found, err := sh.findCandidates(ctx, set, q)
+	if which.LookUp {
+		sh.sys.lookUpCandidates(set, found)
 	}
-	return n, nil
+	return len(found), err
 }
 
-// checkUnidentified reads the account of an entry, and deletes the entry if it is outdated.
-func (sh *shard) checkUnidentified(x *unidentifiedIndex, id string, ref model.Ref) (rec model.Account, awaits bool, err error) {
-	x.mu.Lock() // A write that follows the read must also follow the deletion.
-	defer x.mu.Unlock()
-	rec, _, err = sh.store.Load(ref)
-	if err != nil && !errors.Is(err, model.ErrNotFound) {
-		return rec, false, err
+// findCandidates returns a few accounts of a set that match a query.
+func (sh *shard) findCandidates(ctx context.Context, set *candidateSet, q model.GrantQuery) (found []*model.Account, err error) {
+	compared := 0
+	for _, ref := range set.at(q.Candidates.Server) {
+		rec, ok, err := set.load(sh.store, ref)
+		if err != nil {
+			return nil, err
+		}
+		if ok && len(q.TokenHashes) > 0 && compared < maxTokenComparisons {
+			compared++
+			hasToken, err := sh.sys.hasOneOfTokens(ctx, &rec, q)
+			ok = hasToken || err != nil
+		}
+		if ok {
+			found = append(found, &rec)
+		}
+		if len(found) >= min(q.AtMost, maxLookupsPerShard) {
+			break
+		}
 	}
-	awaits = rec.Integration == id && sh.sys.awaitsPerson(&rec)
-	if !awaits {
-		delete(x.refs[id], ref)
+	return found, nil
+}
+
+func (s *System) lookUpCandidates(set *candidateSet, found []*model.Account) {
+	now := time.Now()
+	for _, rec := range found {
+		isWanted := rec.CanServe(0, now) && protocol.WantsLookup(rec, set.in, nil, now)
+		if isWanted && set.reserveLookup(rec, now) {
+			s.queueLookup(accountLookup{rec: rec, person: true})
+		}
 	}
-	return rec, awaits, nil
 }

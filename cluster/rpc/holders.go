@@ -3,6 +3,7 @@ package rpc
 import (
 	"context"
 	"math"
+	"strings"
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/wire/rpcpb"
@@ -50,21 +51,54 @@ func (n otherNode) holders(ctx context.Context, shards []int, q model.GrantQuery
 		Shard: uint32(shards[0]), FurtherShards: convertAll[uint32](shards[1:]), GrantId: q.ID, But: toRef(q.But), AtMost: toCount(q.AtMost),
 		Resume: q.Resume, WithReplaced: q.WithReplaced, TokenHashes: q.TokenHashes,
 	}
+	putCandidates(m, q.Candidates)
 	return ask(ctx, n, &rpcpb.Request{Kind: &rpcpb.Request_Holders{Holders: m}}, (*rpcpb.Response).GetHolders, func(m *rpcpb.Holders) Held {
 		return Held{int(m.GetCount()), append(shards[:1:1], convertAll[int](m.GetFurtherShards())...)}
 	})
 }
 
 func answerHolders(ctx context.Context, o Owned, m *rpcpb.HoldersRequest) (*rpcpb.Response, error) {
-	held, err := CountHolders(ctx, o, append([]int{int(m.GetShard())}, convertAll[int](m.GetFurtherShards())...), model.GrantQuery{
+	q := model.GrantQuery{
 		ID: m.GetGrantId(), But: fromRef(m.GetBut()), AtMost: int(min(m.GetAtMost(), math.MaxInt32)),
 		Resume: m.GetResume(), WithReplaced: m.GetWithReplaced(), TokenHashes: m.GetTokenHashes(),
-	})
+	}
+	if c, ok := candidatesOf(m); ok {
+		q.ID = nil
+		q.Candidates = c
+	}
+	held, err := CountHolders(ctx, o, append([]int{int(m.GetShard())}, convertAll[int](m.GetFurtherShards())...), q)
 	if err != nil {
 		return nil, err
 	}
 	answer := &rpcpb.Holders{Count: toCount(held.Count), FurtherShards: convertAll[uint32](held.Shards[1:])}
 	return &rpcpb.Response{Kind: &rpcpb.Response_Holders{Holders: answer}}, nil
+}
+
+// Version 1.3.0 knows [model.Candidates] as a grant id that consists of one of these prefixes and the integration's id.
+// That is longer than the id of a real grant, so earlier versions find no holder.
+const (
+	unidentifiedPrefix = "the unidentified grants of the integration "
+	activePrefix       = "the grants of all active accounts of the integration "
+)
+
+func putCandidates(m *rpcpb.HoldersRequest, c model.Candidates) {
+	if c.Integration == "" {
+		return
+	}
+	prefix := activePrefix
+	if c.Unidentified {
+		prefix = unidentifiedPrefix
+	}
+	m.GrantId = []byte(prefix + c.Integration)
+}
+
+func candidatesOf(m *rpcpb.HoldersRequest) (c model.Candidates, ok bool) {
+	grantID := string(m.GetGrantId())
+	if id, ok := strings.CutPrefix(grantID, unidentifiedPrefix); ok {
+		return model.Candidates{Integration: id, Unidentified: true, LookUp: true}, true
+	}
+	id, ok := strings.CutPrefix(grantID, activePrefix)
+	return model.Candidates{Integration: id}, ok
 }
 
 func convertAll[To, From int | uint32](from []From) []To {

@@ -239,6 +239,19 @@ type GrantQuery struct {
 	TokenHashes [][]byte
 	// Allow, if not nil, limits the count to the holders for which it returns true. It is not sent to other nodes.
 	Allow func(*Account) (bool, error)
+	// Candidates, unless zero, replaces ID. But is then counted too, and the count may stop at any number above zero.
+	Candidates Candidates
+}
+
+// Candidates selects the active accounts that may turn out to share a grant once the provider has named the people.
+type Candidates struct {
+	Integration string
+	// Server is the host of the grant's token endpoint; empty: any.
+	Server string
+	// Unidentified selects only accounts that await their person.
+	Unidentified bool
+	// LookUp makes the query a command, which queues the lookups of those accounts.
+	LookUp bool
 }
 
 // HashTokens returns the hashes by which the query names tokens. It leaves out zero tokens.

@@ -157,13 +157,5 @@ func serverOf(reg oauth.Registration, who model.Subject) string {
 	if strings.Contains(who.Issuer, "://") {
 		return ""
 	}
-	token, err := hosts.Fill(reg.Provider, reg.Provider.TokenURL)
-	if err != nil {
-		return ""
-	}
-	u, err := url.Parse(token)
-	if err != nil {
-		return ""
-	}
-	return strings.ToLower(u.Host)
+	return hosts.GrantServer(reg.Provider, nil)
 }
