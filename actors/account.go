@@ -35,7 +35,7 @@ type account struct {
 	// writeInDoubt: a write that seemed to fail may still take effect. Until that is ruled
 	// out, the record is read anew for each message.
 	writeInDoubt bool
-	// disconnectedRec is the disconnected record from before an import changed the account's kind or
+	// disconnectedRec is the record from before an import changed the account's kind or
 	// integration, if a refresh for it was under way.
 	disconnectedRec *model.Account
 	job             *job

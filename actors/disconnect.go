@@ -53,36 +53,15 @@ func (s *System) disconnect(ctx context.Context, ref model.Ref, revoke model.Rev
 
 // disconnect gives its event a reason, unless the application itself has asked for the disconnect.
 func (a *account) disconnect(revoke model.Revoke, reason string) error {
-	if a.rec.State != model.StateDisconnected {
-		d := a.draft()
+	d := a.draft()
+	isRepeated := a.rec.State == model.StateDisconnected
+	if !isRepeated {
 		d.Disconnect(revoke, reason)
 		a.past(d).RecordLastImportedToken()
-		if err := a.shard.revoker.NoteDisconnect(d); err != nil {
-			return err
-		}
-		if err := a.commit(d); err != nil {
-			return err
-		}
 	}
-	if !revoke.KeepsSharedGrant() { // Before the commit, a try would spare the account itself.
-		if err := a.shard.revoker.Force(a.sys.commitContext(), a.ref, revoke); err != nil {
-			return err
-		}
-	}
-	return a.resumeReplaced(revoke)
-}
-
-// resumeReplaced has the replaced grants of a disconnected account revoked. If that fails, a repeated disconnect does it.
-func (a *account) resumeReplaced(revoke model.Revoke) error {
-	if revoke == model.RevokeNever || revoke.KeepsSharedGrant() && !a.rec.OtherGrants.Revoking {
-		return nil
-	}
-	d := a.draft()
-	if err := a.shard.revoker.ResumeReplaced(a.sys.commitContext(), d, revoke); err != nil {
+	hasChanged, err := a.shard.revoker.NoteDisconnect(d, revoke)
+	if err != nil || isRepeated && !hasChanged {
 		return err
-	}
-	if d.After.OtherGrants.Revoking == a.rec.OtherGrants.Revoking {
-		return nil
 	}
 	return a.commit(d)
 }

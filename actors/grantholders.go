@@ -42,7 +42,6 @@ func (s *System) HoldersInShard(ctx context.Context, shard int, q model.GrantQue
 	if err != nil {
 		return 0, err
 	}
-	translateIDs(&q)
 	if q.Candidates.Integration != "" {
 		return sh.countCandidates(ctx, q)
 	}

@@ -152,7 +152,6 @@ func (a *account) commitImport(im *imports.Import) error {
 func (a *account) noteMove(im *imports.Import) {
 	if a.job != nil && a.rec.Integration == im.What.Integration { // What the refresh still brings is of the old grant.
 		old := *im.Rec
-		old.State, old.Revoke = model.StateDisconnected, model.RevokeMoved
 		if im.IsUnverified() {
 			old.Revoke = model.RevokeNever
 		}

@@ -84,7 +84,7 @@ func (a *account) commit(d *protocol.Draft) error {
 		change.RoundSize = a.shard.sched.UnderWay()
 	}
 	rev, err := a.shard.store.Commit(sys.commitContext(), *change)
-	a.shard.revoker.Index(change.Revoke...)
+	defer a.shard.revoker.Written(change, err) // By then, the store knows whether a failed write took effect.
 	a.shard.candidates.Load().noteWrite(&change.After, err == nil)
 	if err != nil {
 		sys.counters.CommitFailures.Add(1)
@@ -110,7 +110,6 @@ func (a *account) commit(d *protocol.Draft) error {
 	}
 	a.exists, a.rec, a.rev, a.loaded = true, &after, rev, true
 	a.shard.sched.EntryWritten(model.Due{At: after.Schedule.NextRefreshAt, Ref: a.ref, Integration: after.Integration})
-	a.shard.revoker.Schedule(change.Revoke...)
 	a.planReviewIfHeld()
 	return nil
 }

@@ -18,10 +18,8 @@ func (s *System) Remove(ctx context.Context, ref model.Ref) error {
 		} else if busy != "" {
 			return &model.Unavailable{Err: model.ErrExists, Reason: busy, RetryAfter: time.Second}
 		}
-		if pending, err := a.shard.revoker.DropDeferred(s.commitContext(), ref); err != nil {
+		if err := a.shard.revoker.DropDeferred(s.commitContext(), ref); err != nil {
 			return err
-		} else if pending {
-			return &model.Unavailable{Err: model.ErrExists, Reason: "an earlier grant of the account is still being revoked", RetryAfter: time.Second}
 		}
 		return a.apply(func(d *protocol.Draft) { d.Change = model.Change{Remove: true} })
 	})
@@ -42,14 +40,11 @@ func (a *account) removalBlocker() (why string, err error) {
 	if a.exclusive.current != nil {
 		return "a code or a token is being exchanged for the account", nil
 	}
-	h, err := a.shard.store.History(a.ref, 0, protocol.HistoryPage)
-	if err != nil {
-		return "", err
+	revocations, err := a.shard.revoker.Outcomes(a.rec)
+	if revocations.IsUnderWay {
+		return "a grant of the account is still being revoked", nil
 	}
-	if end, ok := model.RevocationStatusOf(a.rec.Kind, h.Lines, time.Now()); ok && end.Outcome == model.GrantPending {
-		return "the account's grant is still being revoked", nil
-	}
-	return "", nil
+	return "", err
 }
 
 // removed forgets the record after its removal.

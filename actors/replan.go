@@ -78,6 +78,11 @@ func (r *replanner) run(s *System) {
 		case <-r.signal:
 		}
 		edited, acquired := r.take()
+		for id, sh := range s.shards { // This is quick, so it does not wait for the searches.
+			if acquired[id] || len(edited) > 0 {
+				sh.retryCorrectedRevocations()
+			}
+		}
 		for id, sh := range s.shards {
 			mayHaveNewSource := func(c model.Count) bool { return edited[c.Integration] && hasLookups(s.integration(c.Integration)) }
 			if acquired[id] && !sh.lookupSearchDone.Load() || len(edited) > 0 && sh.mayHold(mayHaveNewSource) {

@@ -32,13 +32,54 @@ func newRevoker(sh *shard) *revocation.Revoker {
 		HasOlderNode: func() bool { return s.hasOlderNode != nil && s.hasOlderNode() },
 		CanRemember:  func() bool { return s.canRemember == nil || s.canRemember() },
 
-		Organisations: s.revokerOrganisations(),
+		Organisations:     s.revokerOrganisations(),
+		RecordAccountless: s.recordAccountless,
 	})
 }
 
 // Discard implements [model.AccountOperations].
 func (s *System) Discard(ctx context.Context, what model.Import) error {
 	return s.of(what.Ref).revoker.Discard(ctx, what)
+}
+
+// RevocationsOf returns what has become of the grants that an account has given up.
+func (s *System) RevocationsOf(ctx context.Context, ref model.Ref) (model.AccountRevocations, error) {
+	var found model.AccountRevocations
+	_, err := s.update(ctx, ref, func(a *account) (err error) {
+		found, err = a.shard.revoker.Outcomes(a.rec)
+		return err
+	})
+	if err != nil {
+		return model.AccountRevocations{}, err
+	}
+	return found, nil
+}
+
+// RevocationDelaysInShard returns why the revocations of a shard that this node leads fail or wait.
+func (s *System) RevocationDelaysInShard(ctx context.Context, shard int, q model.RevocationQuery) ([]model.RevocationDelay, error) {
+	sh, err := s.ownedShard(ctx, shard)
+	if err != nil {
+		return nil, err
+	}
+	return sh.revoker.Delays(q)
+}
+
+// AccountlessGrantsInShard returns the pending revocations that no account counts, of a shard that this node leads.
+func (s *System) AccountlessGrantsInShard(ctx context.Context, shard int, q model.RevocationQuery) ([]model.AccountlessGrant, error) {
+	sh, err := s.ownedShard(ctx, shard)
+	if err != nil {
+		return nil, err
+	}
+	return sh.revoker.Accountless(q)
+}
+
+func (sh *shard) retryCorrectedRevocations() {
+	if !sh.owned() {
+		return
+	}
+	if err := sh.revoker.RetryCorrected(sh.sys.ctx); err != nil && sh.sys.ctx.Err() == nil {
+		sh.sys.log.Warn("failed revocations could not be made due; they are tried again after their pauses", "shard", sh.id, "err", err)
+	}
 }
 
 // revokerAccounts implements [revocation.Accounts].
@@ -48,8 +89,14 @@ func (r revokerAccounts) EnsureOwned(ctx context.Context) error {
 	return r.shard.ensureOwned(ctx, time.Now())
 }
 
-func (r revokerAccounts) Update(ctx context.Context, ref model.Ref, rule func(*protocol.Draft)) error {
-	_, err := r.shard.sys.update(ctx, ref, func(a *account) error { return a.apply(rule) })
+func (r revokerAccounts) Update(ctx context.Context, ref model.Ref, rule func(*protocol.Draft) error) error {
+	_, err := r.shard.sys.update(ctx, ref, func(a *account) error {
+		d := a.draft()
+		if err := rule(d); err != nil {
+			return err
+		}
+		return a.commit(d)
+	})
 	return err
 }
 

@@ -48,6 +48,7 @@ func (r *rig) offboard(t *testing.T) (o *offboarding.Offboarding, stop func()) {
 	}
 	o = offboarding.New(offboarding.Config{
 		Accounts: func() offboarding.Accounts { return r.system }, Jobs: set.Jobs, Signing: set.Signing, Keys: noCopies{}, Copies: noCopies{},
+		RevocationsOf: r.system.RevocationsOf,
 		Owned: offboarding.Owned{
 			Integrations: set.Integrations, APIKeys: set.Keys, Webhooks: set.Webhooks, Tenants: set.Tenants, ToolNames: set.ToolNames, Keysets: set.Keysets,
 		},

@@ -23,26 +23,26 @@ const (
 )
 
 // HasUnidentified reports whether an account that awaits its person could share a grant.
-func (r revokerAccounts) HasUnidentified(ctx context.Context, grant *model.Account) (bool, error) {
-	return r.shard.sys.hasCandidate(ctx, grant, model.Candidates{Unidentified: true})
+func (r revokerAccounts) HasUnidentified(ctx context.Context, v *model.Revocation) (bool, error) {
+	return r.shard.sys.hasCandidate(ctx, v, model.Candidates{Unidentified: true})
 }
 
 // HasPossibleHolder reports whether an active account could share a grant whose own person is unknown.
-func (r revokerAccounts) HasPossibleHolder(ctx context.Context, grant *model.Account) (bool, error) {
-	return r.shard.sys.hasCandidate(ctx, grant, model.Candidates{})
+func (r revokerAccounts) HasPossibleHolder(ctx context.Context, v *model.Revocation) (bool, error) {
+	return r.shard.sys.hasCandidate(ctx, v, model.Candidates{})
 }
 
 // LookUpUnidentified queues the lookups that are due for some of the accounts that HasUnidentified finds.
-func (r revokerAccounts) LookUpUnidentified(ctx context.Context, grant *model.Account) {
+func (r revokerAccounts) LookUpUnidentified(ctx context.Context, v *model.Revocation) {
 	sys := r.shard.sys
-	for _, q := range sys.candidateQueries(ctx, grant, model.Candidates{Unidentified: true, LookUp: true}) {
+	for _, q := range sys.candidateQueries(ctx, v, model.Candidates{Unidentified: true, LookUp: true}) {
 		q.AtMost = math.MaxInt32   // so that every shard is asked
 		_, _ = sys.holders(ctx, q) // The revocation's next check asks again.
 	}
 }
 
-func (s *System) hasCandidate(ctx context.Context, grant *model.Account, which model.Candidates) (bool, error) {
-	for _, q := range s.candidateQueries(ctx, grant, which) {
+func (s *System) hasCandidate(ctx context.Context, v *model.Revocation, which model.Candidates) (bool, error) {
+	for _, q := range s.candidateQueries(ctx, v, which) {
 		if n, err := s.holders(ctx, q); n > 0 || err != nil {
 			return n > 0, err
 		}
@@ -51,15 +51,16 @@ func (s *System) hasCandidate(ctx context.Context, grant *model.Account, which m
 }
 
 // candidateQueries returns a query for each integration whose accounts could share a grant.
-func (s *System) candidateQueries(ctx context.Context, grant *model.Account, which model.Candidates) (queries []model.GrantQuery) {
+func (s *System) candidateQueries(ctx context.Context, v *model.Revocation, which model.Candidates) (queries []model.GrantQuery) {
 	if s.describe == nil {
 		return nil
 	}
+	grant := &v.Account
 	in := s.integration(grant.Integration)
 	q := model.GrantQuery{But: grant.Ref, AtMost: 1, Candidates: which}
 	q.Candidates.Server = hosts.GrantServer(&in.Entry, grant.Variables)
 	// A replaced grant is also kept for an account of the same person that has other tokens.
-	if revocationrules.Of(&in.Entry).RevokesSingleTokens() && !grant.Replaced {
+	if revocationrules.Of(&in.Entry).RevokesSingleTokens() && v.Origin != model.OriginReplaced {
 		if renewal, access, err := (secrets{s}).OpenBoth(ctx, *grant); err == nil {
 			q.TokenHashes = q.HashTokens(renewal, access)
 		}

@@ -15,7 +15,7 @@ import (
 
 // accountFields is the highest field number of AccountRecord. Fields with higher
 // numbers were written by a newer version and are kept (Put.KeepAbove).
-const accountFields = 92
+const accountFields = 93
 
 // observedKind precedes the kind of an observed account. Version 8f18aa65 and those before it refresh
 // and revoke only the kinds that they know, so they leave the account alone. They hand out its token.
@@ -103,7 +103,9 @@ func decodeAccount(ref model.Ref, v []byte) (model.Account, error) {
 	if p.CheckedGeneration == p.Generation {
 		a.LastCheck = model.Check{At: moment(p.CheckedAt), Result: model.CheckResult(p.CheckResult)}
 	}
-	a.Replaced = p.Replaced
+	if len(p.Outcomes) > 0 {
+		a.Outcomes = p.Outcomes
+	}
 	a.OtherGrants.Revoking = p.RevokingOtherGrants
 	a.OtherGrants.Complete = p.OtherGrantsComplete
 	for outcome, n := range p.OtherGrants {

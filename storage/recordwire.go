@@ -226,7 +226,6 @@ func (m *message) account(a *model.Account) {
 	m.time(80, refusal.Retries.OperatorAt)
 	m.time(81, refusal.Retries.BelievedAt)
 	m.otherGrants(&a.OtherGrants)
-	m.flag(84, a.Replaced)
 	m.flag(85, a.OtherGrants.Complete)
 	m.time(86, a.Schedule.GrantCheck.At)
 	m.number(87, a.Schedule.GrantCheck.Generation)
@@ -235,6 +234,7 @@ func (m *message) account(a *model.Account) {
 	m.bytes(90, a.Connections.Entries)
 	m.time(91, a.Connections.GapUntil)
 	m.number(92, a.Connections.NextLine)
+	m.bytes(93, a.Outcomes)
 }
 
 func (m *message) otherGrants(g *model.OtherGrants) {

@@ -75,6 +75,9 @@ func encodeRevocations(c *model.Change) ([]byte, error) {
 
 func addRevocations(m *message, c *model.Change) {
 	for _, r := range c.Revoked {
+		if r.Revision != 0 {
+			m.check(revocationKey(r.Due()), r.Revision)
+		}
 		m.delete(revocationKey(r.Due()))
 	}
 	for _, r := range c.Revoke {
@@ -88,11 +91,20 @@ func revocationKey(e model.Due) []byte {
 }
 
 func encodeRevocation(r model.Revocation) []byte {
-	account := encodeAccount(&r.Account)
-	m := make(message, 0, len(account)+32)
+	account := encodeRevokedAccount(&r)
+	m := make(message, 0, len(account)+128)
 	m.bytes(1, account)
 	m.time(2, r.Since)
 	m.number(3, uint64(r.Tries))
+	m.text(4, string(r.Choice))
+	m.text(5, string(r.Origin))
+	m.text(6, string(r.State))
+	m.text(7, r.Reason)
+	m.flag(8, r.RevealsOthers)
+	m.time(9, r.Answer.At)
+	m.number(10, uint64(r.Answer.Status))
+	m.text(11, r.Answer.Code)
+	m.flag(12, r.HadFurtherSecrets)
 	return m
 }
 
@@ -113,7 +125,24 @@ func decodeRevocation(key, value []byte, rev uint64) (r model.Revocation, err er
 	if err := proto.Unmarshal(value, &p); err != nil {
 		return r, damaged("revocation", err)
 	}
-	r = model.Revocation{ID: name[at+1:], Since: moment(p.Since), At: parseTime(key[1:]), Tries: int(p.Tries), Revision: rev}
+	r = model.Revocation{
+		ID:                name[at+1:],
+		HadFurtherSecrets: p.HadFurtherSecrets,
+		Choice:            model.Revoke(p.Choice),
+		Origin:            model.GrantOrigin(p.Origin),
+		State:             model.RevocationState(p.State),
+		Reason:            p.Reason,
+		RevealsOthers:     p.RevealsOthers,
+		Answer:            model.RevocationAnswer{At: moment(p.AnswerAt), Status: int(p.AnswerStatus), Code: p.AnswerCode},
+		Since:             moment(p.Since),
+		At:                parseTime(key[1:]),
+		Tries:             int(p.Tries),
+		Revision:          rev,
+	}
 	r.Account, err = decodeAccount(ref, p.Account)
+	r.Account.Revoke = ""
+	if err == nil && r.State == "" {
+		err = decodeOldMarks(&r, p.Account)
+	}
 	return r, err
 }

@@ -22,6 +22,7 @@ func (im *Import) recordDescription() (err error) {
 	d := &after.Description
 	d.Credential = after.Imports.Hash
 	if len(what.Secrets) > 0 {
+		im.countReplacedSecrets(before.Secrets)
 		if d.Secrets, err = im.Secrets.Seal(after.SecretsLabel(), what.Secrets.Encode()); err != nil {
 			return err
 		}
@@ -33,6 +34,16 @@ func (im *Import) recordDescription() (err error) {
 		after.Description = model.Description{}
 	}
 	return nil
+}
+
+// countReplacedSecrets counts further secrets that the import replaces with others, because they may still be valid.
+func (im *Import) countReplacedSecrets(before model.Sealed) {
+	if len(before) == 0 {
+		return
+	}
+	if areSame, err := im.sealedEquals(im.Rec.SecretsLabel(), before, im.What.Secrets.Encode()); !areSame || err != nil {
+		im.After.OtherGrants.Add(model.OtherSecrets, 1)
+	}
 }
 
 // keepsCredentialOwner reports whether the account's profile is also that of the imported credential.

@@ -170,6 +170,7 @@ func (im *Import) ChangeConnection() error {
 		State: rec.State, Revoke: rec.Revoke, Restored: rec.Restored, CreatedAt: rec.CreatedAt, UpdatedAt: im.Now,
 		Credential:  model.SealedCredential{Generation: rec.Credential.Generation},
 		OtherGrants: rec.OtherGrants,
+		Outcomes:    rec.Outcomes,
 		Imports:     model.Imports{SpentTokens: rec.Imports.SpentTokens},
 	}
 	if rec.Integration == im.What.Integration { // Otherwise another client may be accepted.
@@ -214,7 +215,7 @@ func (im *Import) Apply() (taken bool, err error) {
 func (im *Import) revokeExchanged() error {
 	err := im.makeRecord(refusal.Replaced)
 	im.After.Revoke = im.Rec.Revoke
-	im.Revoke, im.After = protocol.ToRevoke(model.NewID(), im.After, im.Now), *im.Rec
+	im.Revoke, im.After = protocol.ToRevoke(model.NewID(), model.OriginDisconnect, im.After, im.Now), *im.Rec
 	return err
 }
 

@@ -24,6 +24,5 @@ func (im *Import) leaveIntegration() {
 	after.Integration = im.What.Integration
 	after.Grant.Subject, after.Grant.ID, after.Grant.SecondID = nil, nil, nil
 	after.Variables, after.Scopes.Needed = nil, nil
-	old.Revoke = model.RevokeMoved
-	im.Revoke = protocol.ToRevoke(model.NewID(), old, im.Now.Add(OldGrantDelay))
+	im.Revoke = protocol.ToRevoke(model.NewID(), model.OriginMoved, old, im.Now.Add(OldGrantDelay))
 }

@@ -108,6 +108,7 @@ func (d *Draft) Finish() {
 	d.dropOutdatedCalls()
 	d.dropOutdatedGrantCheck()
 	a.Description = a.CurrentDescription()
+	d.countDestroyedSecrets()
 	d.updateUsability()
 	if a.Refusal.State == model.RefusalRetrying && a.Schedule.NextRefreshAt.IsZero() {
 		d.Step(refusal.Event{Kind: refusal.RetryDropped})

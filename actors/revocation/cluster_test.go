@@ -25,9 +25,10 @@ type cluster struct {
 	past        *integration.Integration // of the revocations; nil: it is not known any more
 	accounts    map[model.Ref]model.Account
 	revocations []model.Revocation
-	decided     result // the last decision
+	decided     model.Revocation // that of the last decision
 
 	ownerErr, holdersErr                         error
+	hasUnidentified, failsToIdentify             bool
 	hasOlderNode, hasWaitingLink, isBeingDeleted bool
 	hasResumed                                   bool // a query has asked the shards to resume deferred revocations
 }
@@ -35,7 +36,7 @@ type cluster struct {
 func newCluster() *cluster {
 	c := &cluster{accounts: map[model.Ref]model.Account{}}
 	c.past = &c.in
-	c.revoker = &Revoker{cfg: Config{
+	c.revoker = &Revoker{index: index{store: c}, cfg: Config{
 		Store: c, Accounts: c, Integrations: c, Organisations: c, Secrets: plaintext{},
 		HasOlderNode: func() bool { return c.hasOlderNode },
 		CanRemember:  func() bool { return !c.hasOlderNode },
@@ -45,7 +46,7 @@ func newCluster() *cluster {
 
 func (c *cluster) store(added []model.Revocation) {
 	c.revocations = append(c.revocations, added...)
-	c.revoker.Index(added...)
+	c.revoker.index.written(added, nil)
 }
 
 func (c *cluster) Load(ref model.Ref) (model.Account, uint64, error) {
@@ -63,12 +64,11 @@ func (c *cluster) Revocation(e model.Due) (model.Revocation, error) {
 	return c.revocations[i], nil
 }
 
-func (c *cluster) Update(_ context.Context, ref model.Ref, rule func(*protocol.Draft)) error {
+func (c *cluster) update(ref model.Ref, rule func(*protocol.Draft)) {
 	d := protocol.NewDraft(new(c.accounts[ref]), schedule.Planner{Now: time.Now()}, "n1")
 	rule(d)
 	c.accounts[ref] = d.After
 	c.store(d.Revoke)
-	return nil
 }
 
 func (c *cluster) Holders(ctx context.Context, q model.GrantQuery) (n int, err error) {
@@ -88,6 +88,16 @@ func (c *cluster) Holders(ctx context.Context, q model.GrantQuery) (n int, err e
 }
 
 func (c *cluster) EnsureOwned(context.Context) error { return c.ownerErr }
+
+func (c *cluster) IdentifyGrant(context.Context, *model.Account) bool { return c.failsToIdentify }
+
+func (c *cluster) HasUnidentified(context.Context, *model.Revocation) (bool, error) {
+	return c.hasUnidentified, c.holdersErr
+}
+
+func (c *cluster) HasPossibleHolder(context.Context, *model.Revocation) (bool, error) {
+	return len(c.accounts) > 1, c.holdersErr
+}
 
 func (c *cluster) IsBeingDeleted(*model.Account) bool { return c.isBeingDeleted }
 

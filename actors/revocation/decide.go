@@ -1,162 +1,204 @@
 package revocation
 
 import (
-	"context"
-	"errors"
-	"slices"
-
-	"github.com/grantd/grantd/internal/catalog/revocationrules"
-	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
 
-// unknown stands for a deleted integration, of whose provider nothing is known.
-var unknown = &integration.Integration{}
+// Many providers have one grant for a person and a client, and few say how far a revocation reaches. So a grant is
+// revoked only if the facts show that nobody else uses it (I9), or if the caller spares nobody.
 
-// integration returns an integration as it is now, or unknown.
-func (r *Revoker) integration(id string) *integration.Integration {
-	if in, ok := r.cfg.Integrations.Integration(id); ok {
-		return in
-	}
-	return unknown
+// action is what a try does with a revocation.
+type action int
+
+const (
+	undecided action = iota
+	revoke
+	wait   // try again later
+	keep   // defer it until the grant's last holder has left
+	resume // the holders of a deferred grant have left
+	giveUp // destroy the tokens, which may still be valid
+)
+
+// decision is an action with its reasons.
+type decision struct {
+	action         action
+	reason, detail string
+	countsAs       model.OtherOutcome // of a replaced grant that is given up; empty: the reason says it
+	isSpared       bool               // the grant stays because another holder has it
+	isOnlyAwaited  bool               // that holder is a link or an install
+	isLastHolder   bool               // so the revocations that were deferred for the grant are resumed first
+	revealsOthers  bool               // it depends on who else holds the grant
 }
 
-// decide says whether a grant has to be revoked now, and what the history will say. Many
-// providers have one grant for a person and a client. Revoking it would invalidate what the person
-// has authorised since, or for another account.
-func (r *Revoker) decide(ctx context.Context, v model.Revocation) (result, error) {
-	res := result{revocation: v, decidedAs: v.Account.Revoke, what: model.WhatRevoked}
-	if err := r.cfg.Accounts.EnsureOwned(ctx); err != nil { // The account may be back, and only another node know it.
-		return res, err
+// decide says what to do with a revocation now.
+func decide(f *facts) decision {
+	if f.State == model.RevocationDeferred {
+		return decideDeferred(f)
 	}
-	in, err := r.cfg.Integrations.IntegrationAt(v.Account.Integration, v.Account.UpdatedAt)
-	if errors.Is(err, model.ErrNotFound) {
-		in = unknown
-	} else if err != nil {
-		return res, err
+	if d := decideByOwnAccount(f); d.action != undecided {
+		return d
 	}
-	rec, _, err := r.cfg.Store.Load(v.Account.Ref)
-	if v.Account.Replaced && err == nil {
-		return r.decideReplaced(ctx, res, &rec, in)
-	}
-	if v.Account.Replaced && errors.Is(err, model.ErrNotFound) {
-		return res.leave(model.OtherNotKept, "the account was removed"), nil
-	}
-	switch discarded := v.Account.Revoke == model.RevokeDiscarded; {
-	case v.Account.Revoke == model.RevokeResumed && r.hasLostClient(&v.Account):
-		res.skip("", "the integration was deleted; the tokens may live on at the provider")
-		return res, nil
-	case v.Account.Revoke == model.RevokeMoved && mayRevokeOthers(in):
-		// Nobody has asked to revoke the grant, and accounts that do not know their person cannot be counted (I9).
-		res.skip(string(model.RevokeMoved), "a revocation could end accounts that have yet to move; the old grant may live on until its client is deleted at the provider")
-		return res, nil
-	case errors.Is(err, model.ErrNotFound):
-	case err != nil:
-		return res, err
-	case discarded && mayHoldDiscarded(&rec, &v.Account) && !r.isRevokedByDeletion(&rec):
-		res.skip(model.ReasonGrantShared, "the account may have the same grant")
-		return res, nil
-	case !discarded && r.mayRevokeNewGrant(&rec, &v, in):
-		res.skip(model.ReasonReauthorised, "the account was authorised again, and may have the same grant")
-		res.deferred = r.defersForOwnAccount(&v, &rec, in)
-		return res, nil
-	}
-	if v.Account.Revoke.KeepsSharedGrant() {
-		return r.spareOthers(ctx, res, in)
-	}
-	return res, nil
-}
-
-// spareOthers skips a revocation whose grant another account holds.
-//
-// If accounts that share a grant are disconnected at the same time, the last one revokes
-// it: each decides after its own disconnect is committed, and asks the leaders of the other
-// shards.
-func (r *Revoker) spareOthers(ctx context.Context, res result, in *integration.Integration) (result, error) {
-	a := &res.revocation.Account
-	if given, err := r.isGivenElsewhere(ctx, a); given || err != nil {
-		res.revealsOthers = true
-		res.skip(model.ReasonGrantShared, "another account was given the same token, and a revocation would end it")
-		return res, err
-	}
-	if revocationrules.Of(&in.Entry).RevokesSingleTokens() {
-		return r.spareTokenHolders(ctx, res)
-	}
-	if len(a.Grant.ID) == 0 || !mayRevokeOthers(in) {
-		return res, nil
-	}
-	res.revealsOthers = true
-	if a.Revoke != model.RevokeDiscarded { // Whoever discards a grant has looked for waiting ones.
-		if awaited, err := r.isAwaited(ctx, model.WaitingGrantQuery{IDs: grantIDs(a)}); awaited || err != nil {
-			res.spared, res.deferred = true, r.defers(a, in)
-			res.skip(model.ReasonGrantShared, "a link or an install that waits for its account has the same grant, which a revocation would end")
-			if res.deferred && err == nil {
-				var held bool
-				held, err = r.isHeld(ctx, a, false)
-				res.watches = !held && err == nil
-			}
-			return res, err
-		}
-	}
-	held, err := r.resumeIfLast(ctx, a)
-	if held {
-		res.spared = true
-		res.skip(model.ReasonGrantShared, "another account holds the same grant, which a revocation would end")
-		res.deferred = r.defers(a, in)
-	}
-	if res.deferred {
-		res.detail = "an active account may hold the same grant; these tokens are revoked together with those of the last such account"
-	}
-	return res, err
-}
-
-// mayRevokeOthers reports whether the provider has a revocation that may reach further than its token.
-func mayRevokeOthers(in *integration.Integration) bool {
-	return canRevoke(in) && !revocationrules.Of(&in.Entry).RevokesSingleTokens()
-}
-
-func canRevoke(in *integration.Integration) bool {
-	return in.Entry.RevocationURL != "" || in.Entry.TokenURL == "" // Without either, metadata name the endpoints.
-}
-
-// mayRevokeNewGrant reports whether a revocation may invalidate what its account has got since, in a way that counting the
-// grant's holders would not show. from is the integration of the revocation.
-func (r *Revoker) mayRevokeNewGrant(now *model.Account, v *model.Revocation, from *integration.Integration) bool {
+	d := spareHolders(f)
+	d.revealsOthers = f.dependsOnHolders()
 	switch {
-	case now.State != model.StateActive || v.Account.Revoke == model.RevokeLeaked:
-		return false
-	case !isLate(v):
-		return mayShareGrant(now, &v.Account) && !hasOtherPerson(now, &v.Account)
+	case d.action != undecided:
+	case f.others.areUnknown && f.isPastDeadline:
+		d.action = giveUp
+		d.detail = "the shards could not be asked for a day whether another account holds the grant"
+	case f.others.areUnknown:
+		d.action = wait
+		d.reason = model.DelayHoldersUnknown
+	case f.others.mayIncludeUnidentified && len(f.Account.Grant.ID) == 0:
+		d = decision{action: wait, reason: model.DelayOwnPerson, revealsOthers: true}
+	case f.others.mayIncludeUnidentified:
+		d = decision{action: wait, reason: model.DelayUnidentified, revealsOthers: true}
+	default:
+		d.action = revoke
+		d.isLastHolder = f.mayReachPerson() && f.Origin != model.OriginReplaced
 	}
-	to := r.integration(now.Integration)
-	family := revocationrules.Of(&from.Entry).RevokedClients(from.ClientID)
-	related := from.ClientID == to.ClientID || family != "" && family == revocationrules.Of(&from.Entry).RevokedClients(to.ClientID)
-	counted := mayRevokeOthers(from) && slices.ContainsFunc(grantIDs(&v.Account), now.HoldsGrant)
-	otherPerson := now.Integration == v.Account.Integration && len(now.Grant.ID) > 0 && !now.HoldsGrant(v.Account.Grant.ID)
-	return related && !counted && !otherPerson
+	return d
 }
 
-// hasOtherPerson reports whether an account is known to have another person's grant now. Different ids of the grants
-// are not enough, because they may come from different sources (I9).
-func hasOtherPerson(now, before *model.Account) bool {
-	areComparable := now.Integration == before.Integration && len(now.Grant.ID) > 0 && len(before.Grant.ID) > 0
-	if !areComparable || slices.ContainsFunc(grantIDs(before), now.HoldsGrant) {
-		return false
+// decideDeferred resumes a revocation only if it was kept for a link or an install, which can expire without a
+// revocation of its own. That no active account holds a grant is not enough: the last one may be about to recover, or may
+// have taken the grant to another system.
+func decideDeferred(f *facts) decision {
+	wasAwaited := f.Reason == model.ReasonAwaited
+	switch {
+	case f.others.haveGrant:
+		return decision{action: keep, isSpared: true}
+	case f.others.areUnknown, f.others.awaitGrant:
+		return decision{action: keep, isOnlyAwaited: wasAwaited}
+	case wasAwaited:
+		return decision{action: resume}
+	case f.isPastDeadline:
+		const detail = "no active account holds the grant, and the last one did not revoke it; this account's tokens may live on at the provider"
+		return decision{action: giveUp, detail: detail, revealsOthers: true}
 	}
-	earlier := before.Grant.Identity.PersonOf(before.Imports.Hash)
-	same, by := earlier.Compare(now.Grant.Identity.PersonOf(now.Imports.Hash).IDs)
-	return !same && by != 0 && !by.MayVary()
+	return decision{action: keep}
 }
 
-// mayShareGrant reports whether the credentials that an account got after a disconnect can be of the
-// same grant as those before. They cannot if the account is of another kind or provider now.
-func mayShareGrant(now, before *model.Account) bool {
-	return now.Kind == before.Kind && (now.Integration == before.Integration || now.Provider == before.Provider)
+// decideByOwnAccount has the rules that need no facts about other holders.
+func decideByOwnAccount(f *facts) decision {
+	isDiscarded := f.Origin == model.OriginDiscarded
+	switch {
+	case f.Origin == model.OriginReplaced:
+		return decideReplaced(f)
+	case f.State == model.RevocationResumed && f.hasLostClient:
+		return decision{action: giveUp, detail: "the integration was deleted; the tokens may live on at the provider"}
+	case f.Origin == model.OriginMoved && mayRevokeOthers(f.in):
+		// Nobody has asked to revoke the grant, and accounts that do not know their person cannot be counted.
+		const detail = "a revocation could end accounts that have yet to move; the old grant may live on until its client is deleted at the provider"
+		return decision{action: giveUp, reason: string(model.OriginMoved), detail: detail}
+	case f.own == nil:
+	case isDiscarded && mayHoldDiscarded(f.own, &f.Account) && !f.isOwnRevokedByDeletion:
+		return decision{action: giveUp, reason: model.ReasonGrantShared, detail: "the account may have the same grant"}
+	case !isDiscarded && f.mayRevokeNewGrant():
+		willBeResumed := f.isUndeferredDisconnect() && f.ownHoldsGrant()
+		needsOwnRevocation := f.outlivesOtherRevocations() || f.revokesSingleTokens()
+		const detail = "the account was authorised again, and may have the same grant"
+		return decision{action: f.keepIf(willBeResumed && needsOwnRevocation), reason: model.ReasonReauthorised, detail: detail}
+	}
+	if !f.SparesOthers() {
+		return decision{action: revoke}
+	}
+	return decision{}
 }
 
-// hasLostClient reports whether a revocation has outlived the copy of its deleted integration. A newer one with the
-// same id may lead to another server.
-func (r *Revoker) hasLostClient(a *model.Account) bool {
-	in, err := r.cfg.Integrations.IntegrationAt(a.Integration, a.UpdatedAt)
-	return errors.Is(err, model.ErrNotFound) || err == nil && in.CreatedAt.After(a.UpdatedAt)
+// decideReplaced is [decideByOwnAccount] for a replaced grant.
+func decideReplaced(f *facts) decision {
+	switch {
+	case f.own == nil:
+		return onlyCount(model.OtherNotKept, "the account was removed")
+	case f.hasLostClient:
+		return onlyCount(model.OtherNotKept, "the integration was deleted")
+	case f.isLeaked():
+		return decision{action: revoke}
+	case !f.revokesSingleTokens() && f.Account.Integration != f.own.Integration:
+		return onlyCount(model.OtherMoved, "the account has another client now")
+	case !f.revokesSingleTokens() && !sameGrantID(&f.Account, f.own):
+		return onlyCount(model.OtherPerson, "the account has another person now")
+	}
+	mayPrecedeAccount := f.in.Entry.RevokeReplacedGrants && f.cannotReachOwn()
+	switch {
+	case f.own.State != model.StateDisconnected && !mayPrecedeAccount:
+		return decision{action: keep, reason: model.ReasonGrantShared}
+	case f.isOfOwnPerson() && !f.SparesOthers():
+		return decision{action: revoke}
+	}
+	return decision{}
+}
+
+// spareHolders decides for a grant that another holder is known to have.
+//
+// If accounts that share a grant are disconnected at the same time, the last one revokes it: each gathers its facts after
+// its own disconnect is committed.
+func spareHolders(f *facts) decision {
+	if f.Origin == model.OriginReplaced {
+		return spareHoldersOfReplaced(f)
+	}
+	d := decision{action: f.keepIf(f.outlivesOtherRevocations()), reason: model.ReasonGrantShared, isSpared: true}
+	switch {
+	case f.others.wereGivenToken:
+		d = decision{action: giveUp, reason: model.ReasonGrantShared, detail: "another account was given the same token, and a revocation would end it"}
+	case f.others.haveToken:
+		// The other account may have only the access token, and then never revokes the refresh token.
+		d.action = f.keepIf(f.Origin != model.OriginMoved && len(f.Account.Grant.ID) > 0)
+		d.detail = "another account has the same token, which a revocation would end"
+	case f.others.areUnknown:
+		return decision{}
+	case f.others.awaitGrant:
+		d.isOnlyAwaited = !f.others.haveGrant
+		d.detail = "a link or an install that waits for its account has the same grant, which a revocation would end"
+	case f.others.haveGrant && d.action == keep:
+		d.detail = "an active account may hold the same grant; these tokens are revoked together with those of the last such account"
+	case f.others.haveGrant:
+		d.detail = "another account holds the same grant, which a revocation would end"
+	default:
+		return decision{}
+	}
+	return d
+}
+
+// spareHoldersOfReplaced keeps the tokens only if the disconnect of the same person's last account will resume them.
+func spareHoldersOfReplaced(f *facts) decision {
+	onlyTokensCount := f.isOfOwnPerson() && hasUniqueTokens(&f.Account, &f.in.Entry)
+	isHeld := f.others.haveToken || f.others.haveGrant && !onlyTokensCount
+	switch {
+	case f.others.awaitGrant:
+		return onlyCount(model.OtherShared, "a consent that waits for its account may use it")
+	case isHeld && f.isOfOwnPerson():
+		return decision{action: keep, reason: model.ReasonGrantShared}
+	case isHeld:
+		return onlyCount(model.OtherShared, "another account may use it")
+	}
+	return decision{}
+}
+
+func onlyCount(outcome model.OtherOutcome, why string) decision {
+	return decision{action: giveUp, countsAs: outcome, detail: why}
+}
+
+// keepIf returns what happens to the tokens of a spared grant. A node of version 1.0.0 would not delete kept ones with
+// their tenant.
+func (f *facts) keepIf(areNeeded bool) action {
+	if areNeeded && !f.hasOlderNode && f.Origin != model.OriginDiscarded {
+		return keep
+	}
+	return giveUp
+}
+
+// dependsOnHolders reports whether any outcome would tell a tenant something about other accounts (I7).
+func (f *facts) dependsOnHolders() bool {
+	hasID := len(f.Account.Grant.ID) > 0 || len(f.Account.Imports.TokenID) > 0
+	return f.others.wereGivenToken || f.mayReachPerson() || f.revokesSingleTokens() && hasID
+}
+
+// mayReleaseOthers reports whether other revocations may be deferred for a grant, although its own decision has not
+// asked whether it is the last holder.
+func (f *facts) mayReleaseOthers() bool {
+	if f.revokesSingleTokens() {
+		return f.isUndeferredDisconnect()
+	}
+	return !f.SparesOthers() && f.outlivesOtherRevocations() && !waitsForOwnAccount(&f.Revocation, f.own)
 }

@@ -1,9 +1,10 @@
 package revocation
 
 import (
-	"bytes"
+	"cmp"
 	"context"
 	"errors"
+	"sync/atomic"
 	"time"
 
 	"github.com/grantd/grantd/actors/imports"
@@ -13,7 +14,8 @@ import (
 
 // A person's consent can bring a grant that no account gets, because the application did not confirm the
 // link. Such a grant joins the revocations of its shard, like that of a disconnected account. The account that
-// it was meant for may not exist, so its history is not written. If it exists, it counts a grant that stays.
+// it was meant for may not exist, so its history is not written. The outcome is stored with that account, or else
+// by [Config.RecordAccountless].
 
 // Discard stores the revocation of a grant that no account gets.
 func (r *Revoker) Discard(ctx context.Context, what model.Import) error {
@@ -25,7 +27,7 @@ func (r *Revoker) Discard(ctx context.Context, what model.Import) error {
 	// The tokens are sealed under generation 0, which no account has.
 	rec := model.Account{
 		Ref: what.Ref, User: what.User, Kind: what.Kind(), Integration: what.Integration, Provider: r.integration(what.Integration).Provider,
-		State: model.StateActive, Revoke: model.RevokeDiscarded,
+		State:     model.StateActive,
 		Variables: what.Variables, Facts: what.Facts,
 		UpdatedAt:  now,
 		Credential: model.SealedCredential{Username: slots.Username, TokenType: what.TokenType, ExpiresAt: what.ExpiresAt.UTC()},
@@ -35,54 +37,88 @@ func (r *Revoker) Discard(ctx context.Context, what model.Import) error {
 	if err := imports.Seal(&rec, r.cfg.Secrets, slots.Access, slots.Renewal); err != nil {
 		return err
 	}
-	if what.Refused != "" {
-		return r.noteRefused(ctx, rec, what.Refused)
+	if what.Refused == "" {
+		rec.Grant.Identity = what.Identity
 	}
-	rec.Grant.Identity = what.Identity
-	revoke := protocol.ToRevoke(model.NewID(), rec, now)
-	if len(revoke) == 0 {
+	added := protocol.ToRevoke(model.NewID(), model.OriginDiscarded, rec, now)
+	if len(added) == 0 {
 		return nil
 	}
-	if _, err := r.cfg.Store.Commit(ctx, model.Change{Ref: what.Ref, OnlyRevocations: true, Revoke: revoke}); err != nil {
-		return err
+	added[0].HadFurtherSecrets = len(what.Secrets) > 0
+	if what.Refused != "" {
+		return r.discardRefused(ctx, added[0], what.Refused)
 	}
-	r.Schedule(revoke...)
-	return nil
+	return r.commit(ctx, what.Ref, added, nil)
 }
 
-// mayHoldDiscarded reports whether the account for which a discarded grant was meant may hold the same grant.
-// If the provider has not named both people, that is assumed unless the grant was meant for another user.
-func mayHoldDiscarded(rec, discarded *model.Account) bool {
-	samePerson := rec.User == discarded.User
-	if len(rec.Grant.ID) > 0 && len(discarded.Grant.ID) > 0 && rec.Integration == discarded.Integration {
-		samePerson = bytes.Equal(rec.Grant.ID, discarded.Grant.ID)
-	}
-	return rec.MayRefresh() && mayShareGrant(rec, discarded) && samePerson
+// errAccountless means that the account under a discarded grant's name does not count it.
+var errAccountless = errors.New("no account counts the grant")
+
+// countsDiscarded reports whether an account counts a grant that was meant for it, with some user and integration. It
+// does only if each report and receipt that has to show the grant will still read the account.
+func (r *Revoker) countsDiscarded(a *model.Account, user, integration string) bool {
+	return a.Integration == integration && a.User == cmp.Or(user, a.User) && !r.cfg.Accounts.IsBeingDeleted(a)
 }
 
-// isRevokedByDeletion reports whether the account's grant is about to be revoked because its tenant or its user is
-// being deleted. A deletion discards the grants of links before it reaches the accounts.
-func (r *Revoker) isRevokedByDeletion(rec *model.Account) bool {
-	return !rec.Handover.Observed && r.cfg.Accounts.IsBeingDeleted(rec)
-}
-
-// storeDiscarded destroys the tokens of a discarded grant, and logs what became of it.
-func (r *Revoker) storeDiscarded(ctx context.Context, res result) error {
-	v := res.revocation
-	err := model.ErrNotFound
-	if res.what != model.WhatRevoked {
-		err = r.cfg.Accounts.Update(ctx, v.Account.Ref, func(d *protocol.Draft) {
-			d.Revoked = []model.Revocation{v}
-			if !r.revocationCovers(d.Rec, &v.Account) {
-				d.After.OtherGrants.Add(model.OtherUnconfirmed, 1)
-			}
-		})
-	}
-	if errors.Is(err, model.ErrNotFound) {
-		err = r.destroy(ctx, v.Account.Ref, v)
-	}
-	if err == nil {
-		r.cfg.Logger.Info("the grant of an unconfirmed link was discarded", "account", v.Account.Ref.String(), "outcome", string(res.what), "reason", res.code)
+// discardRefused leaves a refused grant to its account, which knows whether it can be revoked safely.
+func (r *Revoker) discardRefused(ctx context.Context, v model.Revocation, why model.RefusedConsent) error {
+	var isCounted atomic.Bool
+	err := r.cfg.Accounts.Update(ctx, v.Account.Ref, func(d *protocol.Draft) error {
+		r.noteRefused(d, v.Account, why)
+		countSecrets(d, &v)
+		isCounted.Store(r.countsDiscarded(d.Rec, v.Account.User, v.Account.Integration))
+		return nil
+	})
+	if errors.Is(err, model.ErrNotFound) || err == nil && !isCounted.Load() {
+		return r.recordAccountless(ctx, &result{revocation: v, decision: decision{reason: string(why)}, outcome: model.GrantKept})
 	}
 	return err
+}
+
+// storeDiscarded stores the outcome of a discarded grant, and destroys its tokens.
+func (r *Revoker) storeDiscarded(ctx context.Context, res *result) error {
+	v := &res.revocation
+	err := r.update(ctx, v, func(d *protocol.Draft, stored model.Revocation) error {
+		if !r.countsDiscarded(d.Rec, v.Account.User, v.Account.Integration) {
+			return errAccountless
+		}
+		d.Revoked = append(d.Revoked, stored)
+		d.After.Outcomes = d.After.Outcomes.With(res.summary(d.Now))
+		countSecrets(d, v)
+		isCovered := d.Rec.State == model.StateActive && r.revocationCovers(d.Rec, &v.Account)
+		if res.outcome != model.GrantRevoked && !isCovered {
+			d.After.OtherGrants.Add(model.OtherUnconfirmed, 1)
+		}
+		return nil
+	})
+	if errors.Is(err, errAccountless) {
+		if err = r.recordAccountless(ctx, res); err == nil {
+			err = r.commit(ctx, v.Account.Ref, nil, []model.Revocation{*v})
+		}
+	}
+	if err == nil {
+		r.cfg.Logger.Info("the grant of an unconfirmed link was discarded", "account", v.Account.Ref.String(), "outcome", string(res.what()), "reason", res.reason)
+	}
+	return err
+}
+
+func countSecrets(d *protocol.Draft, v *model.Revocation) {
+	if v.HadFurtherSecrets {
+		d.After.OtherGrants.Add(model.OtherSecrets, 1)
+	}
+}
+
+func (r *Revoker) recordAccountless(ctx context.Context, res *result) error {
+	if r.cfg.RecordAccountless == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, r.cfg.Policy.CommitTimeout)
+	defer cancel()
+	v := &res.revocation
+	return r.cfg.RecordAccountless(ctx, model.AccountlessGrant{
+		Ref:               v.Account.Ref,
+		User:              v.Account.User,
+		RevocationSummary: res.summary(time.Now().UTC()),
+		HadFurtherSecrets: v.HadFurtherSecrets,
+	})
 }

@@ -1,123 +1,193 @@
 package revocation
 
 import (
+	"cmp"
 	"errors"
 	"math"
+	"slices"
 	"sync"
 
 	"github.com/grantd/grantd/internal/model"
 )
 
-// isLate reports whether a revocation can be in the store although the account's history shows none as pending.
-func isLate(v *model.Revocation) bool {
-	r := v.Account.Revoke
-	return v.Account.Replaced || r == model.RevokeDeferred || r == model.RevokeResumed || r == model.RevokeMoved
-}
-
-// index finds the late revocations of a shard by a grant's id or an account's name, and the forcible ones by
-// [forcibleKey]. The store orders them by time. An outdated entry makes the index read the store anew.
+// index finds the revocations of a shard, which the store orders by time. It has no tokens. It reads the store when it is
+// first asked, and again when it meets an outdated entry.
 type index struct {
-	mu      sync.Mutex
-	entries map[string]map[string]*model.Due // by key and the revocation's id; nil: the store has to be read
+	store Store
+
+	mu       sync.Mutex
+	accounts groups[model.Ref] // nil: the store has to be read
+	deferred groups[string]    // by the grant's id
+	pending  groups[string]    // by tenant
+	nPending int
 }
 
-func forcibleKey(ref model.Ref) string { return "forcible " + ref.String() }
+// entry describes a stored revocation. It is never changed.
+type entry struct {
+	model.RevocationSummary
+	due      model.Due
+	user     string
+	grantIDs [][]byte
+}
 
-func lateKeys(v *model.Revocation) []string {
-	keys := []string{v.Account.Ref.String()}
-	for _, id := range grantIDs(&v.Account) {
-		keys = append(keys, string(id))
+type groups[K comparable] map[K]map[*entry]struct{}
+
+func (g groups[K]) add(key K, e *entry) {
+	if g[key] == nil {
+		g[key] = make(map[*entry]struct{})
 	}
-	return keys
+	g[key][e] = struct{}{}
+}
+
+func (g groups[K]) remove(key K, e *entry) {
+	delete(g[key], e)
+	if len(g[key]) == 0 {
+		delete(g, key)
+	}
 }
 
 // ResetIndex must be called before this node leads the shard again, because other leaders have changed the store.
 func (r *Revoker) ResetIndex() { r.index.reset() }
 
-// Index follows a write that may have stored or rescheduled revocations, even if it has failed.
-func (r *Revoker) Index(written ...model.Revocation) {
-	if len(written) > 0 { // Most writes have none, and take no lock.
-		r.index.put(written)
-	}
-}
-
 func (x *index) reset() {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	x.entries = nil
+	x.accounts = nil
 }
 
-func (x *index) put(written []model.Revocation) {
+// written follows a write. It takes the added revocations from the store, because writers can report out of order.
+func (x *index) written(added, removed []model.Revocation) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if x.entries != nil {
-		x.putLocked(written)
+	if x.accounts == nil {
+		return
+	}
+	for i := range removed {
+		if !slices.ContainsFunc(added, hasID(removed[i].ID)) {
+			x.remove(&removed[i])
+		}
+	}
+	for i := range added {
+		stored, err := x.store.Revocation(added[i].Due())
+		if err != nil {
+			x.accounts = nil
+			return
+		}
+		x.put(&stored)
 	}
 }
 
-func (x *index) putLocked(all []model.Revocation) {
-	for _, v := range all {
-		var keys []string
-		if isLate(&v) {
-			keys = lateKeys(&v)
+func (x *index) put(v *model.Revocation) {
+	x.remove(v)
+	e := &entry{RevocationSummary: v.Summary(), due: v.Due(), user: v.Account.User, grantIDs: grantIDs(&v.Account)}
+	x.accounts.add(e.due.Ref, e)
+	if e.Outcome == model.GrantPending {
+		x.pending.add(e.due.Ref.Tenant, e)
+		x.nPending++
+		return
+	}
+	for _, id := range e.grantIDs {
+		x.deferred.add(string(id), e)
+	}
+}
+
+func (x *index) remove(v *model.Revocation) {
+	ref := v.Account.Ref
+	for e := range x.accounts[ref] {
+		if e.ID != v.ID {
+			continue
 		}
-		if isForcible(&v) {
-			keys = append(keys, forcibleKey(v.Account.Ref))
+		x.accounts.remove(ref, e)
+		if e.Outcome == model.GrantPending {
+			x.pending.remove(ref.Tenant, e)
+			x.nPending--
 		}
-		for _, key := range keys {
-			if x.entries[key] == nil {
-				x.entries[key] = make(map[string]*model.Due)
-			}
-			x.entries[key][v.ID] = new(v.Due())
+		for _, id := range e.grantIDs {
+			x.deferred.remove(string(id), e)
 		}
 	}
 }
 
-// remove forgets revocations that have left the store.
-func (x *index) remove(done ...model.Revocation) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	for _, v := range done {
-		for _, key := range append(lateKeys(&v), forcibleKey(v.Account.Ref)) {
-			delete(x.entries[key], v.ID)
-			if len(x.entries[key]) == 0 {
-				delete(x.entries, key)
-			}
-		}
-	}
-}
-
-// find returns the revocations of a key.
-func (x *index) find(store Store, key string) (found []model.Revocation, err error) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	if x.entries != nil {
-		if found, err = x.read(store, key); !errors.Is(err, model.ErrNotFound) {
-			return found, err
-		}
-	}
-	all, err := store.Revocations(model.Due{}, math.MaxInt) // Pages would miss one that is rescheduled meanwhile.
+// load reads the store anew, and returns its revocations.
+func (x *index) load() ([]model.Revocation, error) {
+	all, err := x.store.Revocations(model.Due{}, math.MaxInt) // Pages would miss one that is rescheduled meanwhile.
 	if err != nil {
 		return nil, err
 	}
-	x.entries = make(map[string]map[string]*model.Due)
-	found = nil
-	x.putLocked(all)
-	for _, v := range all {
-		if _, ok := x.entries[key][v.ID]; ok {
-			found = append(found, v)
-		}
+	x.accounts = groups[model.Ref]{}
+	x.deferred = groups[string]{}
+	x.pending = groups[string]{}
+	x.nPending = 0
+	for i := range all {
+		x.put(&all[i])
 	}
-	return found, nil
+	return all, nil
 }
 
-func (x *index) read(store Store, key string) (found []model.Revocation, err error) {
-	for _, due := range x.entries[key] {
-		v, err := store.Revocation(*due)
+// ofAccount returns all revocations under an account's name.
+func (x *index) ofAccount(ref model.Ref) ([]model.Revocation, error) {
+	return x.read(func() map[*entry]struct{} { return x.accounts[ref] })
+}
+
+// deferredFor returns the deferred revocations of a grant.
+func (x *index) deferredFor(grantID []byte) ([]model.Revocation, error) {
+	return x.read(func() map[*entry]struct{} { return x.deferred[string(grantID)] })
+}
+
+// read returns the stored revocations of a group.
+func (x *index) read(group func() map[*entry]struct{}) (found []model.Revocation, err error) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if x.accounts != nil {
+		if found, err = x.readEach(group()); !errors.Is(err, model.ErrNotFound) {
+			return found, err
+		}
+	}
+	all, err := x.load()
+	isWanted := make(map[model.Due]bool)
+	for e := range group() {
+		isWanted[e.due] = true
+	}
+	return slices.DeleteFunc(all, func(v model.Revocation) bool { return !isWanted[v.Due()] }), err
+}
+
+func (x *index) readEach(entries map[*entry]struct{}) (found []model.Revocation, err error) {
+	for e := range entries {
+		v, err := x.store.Revocation(e.due)
 		if err != nil {
 			return nil, err
 		}
 		found = append(found, v)
 	}
 	return found, nil
+}
+
+// pendingOf returns the entries of the pending revocations that a query selects.
+func (x *index) pendingOf(q model.RevocationQuery) (found []*entry, err error) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if x.accounts == nil {
+		if _, err := x.load(); err != nil {
+			return nil, err
+		}
+	}
+	tenants := x.pending
+	if q.Tenant != "" {
+		tenants = groups[string]{q.Tenant: x.pending[q.Tenant]}
+	}
+	for _, entries := range tenants {
+		for e := range entries {
+			if e.user == cmp.Or(q.User, e.user) && e.Integration == cmp.Or(q.Integration, e.Integration) {
+				found = append(found, e)
+			}
+		}
+	}
+	return found, nil
+}
+
+// countPending returns how many revocations were pending when the index was last up to date.
+func (x *index) countPending() int {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	return x.nPending
 }

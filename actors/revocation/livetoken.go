@@ -30,7 +30,8 @@ func (r *Revoker) revoke(ctx context.Context, v model.Revocation) (model.Revocat
 	var refused error
 	if v.Account.CanServe(0, time.Now()) { // If the token is refused, it may have expired early.
 		refused = r.ask(ctx, v)
-		if refused == nil || isRetryable(refused) || errors.Is(refused, model.ErrNoRevocation) {
+		wasRenewed := v.Account.Credential.LastRefreshAt.After(v.Since)
+		if !isRefusal(refused) || wasRenewed && !isFinal(refused, &v) {
 			return v, refused
 		}
 	}
@@ -45,7 +46,7 @@ func (r *Revoker) revoke(ctx context.Context, v model.Revocation) (model.Revocat
 
 // ignoreInvalidGrant returns nil if a refresh failed because the grant is invalid.
 func ignoreInvalidGrant(err error) error {
-	if f, ok := errors.AsType[*model.Failure](err); ok && f.Class == model.Terminal {
+	if f, ok := errors.AsType[*model.Failure](err); ok && f.Class == model.Terminal && f.Sent {
 		return nil
 	}
 	return err
@@ -157,7 +158,8 @@ func (r *Revoker) storeNewTokens(old, next model.Revocation) model.Revocation {
 	for range storeTries {
 		v, failed := r.cfg.Store.Revocation(old.Due())
 		if failed == nil {
-			next.Account.Revoke = v.Account.Revoke
+			next.Choice = v.Choice
+			next.State = v.State
 			v, failed = r.replace(r.process, v, next)
 		}
 		if failed == nil {

@@ -49,10 +49,9 @@ type removal struct {
 }
 
 // removesOrganisations reports whether a revocation that is skipped for other accounts has connections to remove.
-func (r *Revoker) removesOrganisations(a *model.Account, in *integration.Integration) bool {
+func (r *Revoker) removesOrganisations(in *integration.Integration) bool {
 	// The entry's API does not know the tokens of an operator's sandbox.
-	canRemove := r.cfg.Organisations != nil && in.Entry.OrganisationDisconnectURL != "" && !hosts.TokenEndpointIsElsewhere(&in.Entry)
-	return canRemove && a.Revoke == model.RevokeAuto
+	return r.cfg.Organisations != nil && in.Entry.OrganisationDisconnectURL != "" && !hosts.TokenEndpointIsElsewhere(&in.Entry)
 }
 
 // removeOrganisations makes one try, and adds its outcome to the result's line. That line is only for callers who see all
@@ -61,7 +60,7 @@ func (r *Revoker) removeOrganisations(ctx context.Context, res *result, in *inte
 	m := &removal{Revoker: r, v: res.revocation, in: in}
 	err := m.run(ctx)
 	res.revocation = m.v
-	mayPass := errors.Is(err, errRefreshing) || isRetryable(err) && !errors.Is(err, errReconnected) && !r.tooOld(m.v)
+	mayPass := errors.Is(err, errRefreshing) || !isRefusal(err) && !errors.Is(err, errReconnected) && !r.tooOld(m.v)
 	if err != nil && (mayPass || ctx.Err() != nil || model.IsWait(err)) {
 		return err
 	}
@@ -97,7 +96,7 @@ func (m *removal) run(ctx context.Context) error {
 		switch err := m.remove(ctx, o); {
 		case err == nil:
 			m.removed++
-		case isRetryable(err):
+		case !isRefusal(err):
 			return err
 		default:
 			refused = cmp.Or(refused, err)
@@ -180,7 +179,7 @@ func (m *removal) remove(ctx context.Context, o model.Organisation) error {
 	if listed, _ := now.Organisation(o.ID); err == nil && listed.Removed {
 		return nil
 	}
-	if err != nil && isRetryable(err) {
+	if err != nil && !isRefusal(err) {
 		return err
 	}
 	return refused

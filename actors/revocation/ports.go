@@ -14,7 +14,7 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
-// Config is what a [Revoker] needs. All fields are required except Organisations.
+// Config is what a [Revoker] needs. All fields are required except Organisations and RecordAccountless.
 type Config struct {
 	Node  string // this node's name
 	Boot  string // unique to this start of the process
@@ -34,6 +34,8 @@ type Config struct {
 	// Organisations removes the connections of organisations, and knows the grants of links; nil: there are neither.
 	Organisations Organisations
 
+	// RecordAccountless stores the outcome of a grant that no account counts. It can be repeated.
+	RecordAccountless func(context.Context, model.AccountlessGrant) error
 	// Quiet reports whether the cluster must ask providers nothing. It does not block.
 	Quiet func() bool
 	// HasOlderNode reports whether some node may run a release before 1.1.0.
@@ -46,21 +48,22 @@ type Config struct {
 type Accounts interface {
 	// EnsureOwned returns nil if this node leads the shard, so that the store is up to date.
 	EnsureOwned(ctx context.Context) error
-	// Update has the account's actor commit what rule makes of a draft. rule may run several times, and after Update
-	// has failed. The error is model.ErrNotFound if the account does not exist. As for any of its writes, the actor
-	// passes the draft's new revocations to [Revoker.Index] and [Revoker.Schedule].
-	Update(ctx context.Context, ref model.Ref, rule func(*protocol.Draft)) error
+	// Update has the account's actor commit what rule makes of a draft, unless rule fails. rule may run several times,
+	// and after Update has failed. The error is model.ErrNotFound if the account does not exist. As for any of its writes,
+	// the actor calls [Revoker.Written].
+	Update(ctx context.Context, ref model.Ref, rule func(*protocol.Draft) error) error
 	// Holders counts the active accounts of all shards that hold a grant. If the query says so, each shard calls
 	// [Revoker.ResumeGrant] before it answers.
 	Holders(ctx context.Context, q model.GrantQuery) (int, error)
 	// IdentifyGrant sets the ids of the grant in a record that has none, if a lookup finds them. It stores nothing.
 	// mayLearn is true if the lookup has failed, and a later one may succeed.
 	IdentifyGrant(ctx context.Context, rec *model.Account) (mayLearn bool)
-	// UnidentifiedGrants returns the ids under which Holders counts the accounts that still await their person, and that
-	// a revocation with the integration's OAuth client could reach. Counting them also has them looked up.
-	UnidentifiedGrants(in *integration.Integration) [][]byte
-	// AllGrants is like UnidentifiedGrants for all active accounts. Holders then reports only whether there is one.
-	AllGrants(in *integration.Integration) [][]byte
+	// HasUnidentified reports whether an account that still awaits its person could share a grant.
+	HasUnidentified(ctx context.Context, v *model.Revocation) (bool, error)
+	// HasPossibleHolder reports whether any active account could share a grant whose own person is not known.
+	HasPossibleHolder(ctx context.Context, v *model.Revocation) (bool, error)
+	// LookUpUnidentified has the provider asked for the people of the accounts of HasUnidentified, at a bounded rate.
+	LookUpUnidentified(ctx context.Context, v *model.Revocation)
 	// IsBeingDeleted reports whether the account's tenant or its user is being deleted.
 	IsBeingDeleted(rec *model.Account) bool
 }

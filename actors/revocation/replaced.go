@@ -3,8 +3,6 @@ package revocation
 import (
 	"bytes"
 	"cmp"
-	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -13,11 +11,12 @@ import (
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/revocationrules"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/outcomes"
 )
 
 // A reconnect replaces a grant, and a link can bring one that its account refuses. Such a grant is counted in the
 // account's [model.OtherGrants]. If it can be revoked without harm, now or together with the account, it is also stored
-// as a deferred revocation that has the mark Replaced. remembered.go goes on from there.
+// as a revocation.
 
 // maxRemembered bounds the replaced grants of an account whose tokens are kept.
 const maxRemembered = 8
@@ -40,7 +39,7 @@ func (r *Revoker) NoteReplaced(d *protocol.Draft, before *model.Account, what *m
 	}
 	switch {
 	case before.Kind != model.KindOAuth2:
-	case before.State == model.StateDisconnected:
+	case hasNoGrantSinceDisconnect(before):
 		others.Add(model.OtherCovered, -others.Counts[model.OtherCovered])
 		if !covers && r.wasLeftAlive(before) {
 			others.Add(model.OtherDisconnected, 1)
@@ -66,6 +65,12 @@ func (r *Revoker) NoteReplaced(d *protocol.Draft, before *model.Account, what *m
 	}
 }
 
+// hasNoGrantSinceDisconnect includes an account to which an import has since brought only a token that cannot be used.
+func hasNoGrantSinceDisconnect(a *model.Account) bool {
+	hasTokens := len(a.Credential.AccessToken)+len(a.Credential.RefreshToken) > 0
+	return a.State == model.StateDisconnected || !hasTokens && a.Reason == model.ReasonNoRefreshToken
+}
+
 // spareMoved cancels the revocation of the grant from before a move.
 func (r *Revoker) spareMoved(d *protocol.Draft, before *model.Account) {
 	d.Revoke = nil
@@ -78,26 +83,20 @@ func (r *Revoker) spareMoved(d *protocol.Draft, before *model.Account) {
 	}
 }
 
-// noteRefused accounts for the grant of a consent that its account has refused.
-func (r *Revoker) noteRefused(ctx context.Context, refused model.Account, why model.RefusedConsent) error {
-	err := r.cfg.Accounts.Update(ctx, refused.Ref, func(d *protocol.Draft) {
-		refused.User = d.Rec.User
-		switch {
-		case r.hasSameGrantToken(&refused, d.Rec):
-		case len(refused.Grant.ID) == 0:
-			d.After.OtherGrants.Add(model.OtherUnidentified, 1)
-		case d.Rec.State != model.StateDisconnected && r.revocationCovers(d.Rec, &refused):
-			d.After.OtherGrants.Add(model.OtherCovered, 1)
-		case d.Rec.State == model.StateDisconnected && why != model.RefusedOtherPerson: // No disconnect will follow.
-			d.After.OtherGrants.Add(model.OtherNotKept, 1)
-		default:
-			r.keep(d, refused, why == model.RefusedOtherPerson)
-		}
-	})
-	if errors.Is(err, model.ErrNotFound) {
-		return nil
+// noteRefused accounts for the grant of a consent that the draft's account has refused.
+func (r *Revoker) noteRefused(d *protocol.Draft, refused model.Account, why model.RefusedConsent) {
+	refused.User = d.Rec.User
+	switch {
+	case r.hasSameGrantToken(&refused, d.Rec):
+	case len(refused.Grant.ID) == 0:
+		d.After.OtherGrants.Add(model.OtherUnidentified, 1)
+	case d.Rec.State != model.StateDisconnected && r.revocationCovers(d.Rec, &refused):
+		d.After.OtherGrants.Add(model.OtherCovered, 1)
+	case d.Rec.State == model.StateDisconnected && why != model.RefusedOtherPerson: // No disconnect will follow.
+		d.After.OtherGrants.Add(model.OtherNotKept, 1)
+	default:
+		r.keep(d, refused, why == model.RefusedOtherPerson)
 	}
-	return err
 }
 
 // keep stores the revocation of a grant that the draft's account does not hold, or only counts the grant. mayBeEarly
@@ -105,7 +104,8 @@ func (r *Revoker) noteRefused(ctx context.Context, refused model.Account, why mo
 func (r *Revoker) keep(d *protocol.Draft, grant model.Account, mayBeEarly bool) {
 	entry := &r.integration(grant.Integration).Entry
 	revokesTokens := revocationrules.Of(entry).RevokesSingleTokens()
-	own, err := r.replacedOf(grant.Ref)
+	own, err := r.index.ofAccount(grant.Ref)
+	replaced := slices.DeleteFunc(slices.Clone(own), func(v model.Revocation) bool { return v.Origin != model.OriginReplaced })
 	var unsafe model.OtherOutcome
 	switch {
 	case !revokesTokens && !mayRevokeOthers(r.integration(grant.Integration)):
@@ -114,47 +114,26 @@ func (r *Revoker) keep(d *protocol.Draft, grant model.Account, mayBeEarly bool) 
 		unsafe = model.OtherUnidentified
 	case !revokesTokens && !sameGrantID(&grant, &d.After):
 		unsafe = model.OtherPerson
-	case err != nil || len(own) >= maxRemembered || !r.cfg.CanRemember():
+	case err != nil || len(replaced) >= maxRemembered || !r.cfg.CanRemember():
 		unsafe = model.OtherNotKept
 	}
 	if unsafe != "" {
 		d.After.OtherGrants.Add(unsafe, 1)
 		return
 	}
-	grant.Replaced = true
-	grant.OtherGrants = model.OtherGrants{}
-	grant.Revoke = model.RevokeResumed
-	for _, v := range protocol.ToRevoke(model.NewID(), grant, d.Now.Add(imports.OldGrantDelay)) {
+	for _, v := range protocol.ToRevoke(model.NewID(), model.OriginReplaced, grant, d.Now.Add(imports.OldGrantDelay)) {
 		if !revokesTokens || !mayBeEarly {
-			v = deferred(v, d.Now)
+			v = deferred(v, decision{}, d.Now)
 		}
 		d.Revoke = append(d.Revoke, v)
 		d.After.OtherGrants.Add(model.OtherRemembered, 1)
 	}
-	if d.After.State == model.StateDisconnected {
-		r.noteRevoking(d)
-	}
-}
-
-// replacedOf returns the stored revocations of an account's replaced grants.
-func (r *Revoker) replacedOf(ref model.Ref) ([]model.Revocation, error) {
-	own, err := r.index.find(r.cfg.Store, ref.String())
-	return slices.DeleteFunc(own, func(v model.Revocation) bool { return !v.Account.Replaced }), err
+	noteRevoking(d, own)
 }
 
 // revocationCovers reports whether a revocation of the grant of a also revokes that of b.
 func (r *Revoker) revocationCovers(a, b *model.Account) bool {
 	return sameGrantID(a, b) && r.integration(a.Integration).Entry.RevocationRevokes == catalog.RevokesGrant
-}
-
-func sameGrantID(a, b *model.Account) bool {
-	return len(a.Grant.ID) > 0 && bytes.Equal(a.Grant.ID, b.Grant.ID)
-}
-
-// hasUniqueTokens reports whether no other account can use a record's refresh token, and a revocation reaches only its tokens.
-// A refresh token that rotates works for one account only.
-func hasUniqueTokens(a *model.Account, entry *catalog.Provider) bool {
-	return revocationrules.Of(entry).RevokesSingleTokens() && entry.RefreshRotation == catalog.Rotating && a.HasRefreshToken()
 }
 
 // mayBeAlive reports whether the grant of a connected account may still work.
@@ -165,13 +144,10 @@ func mayBeAlive(a *model.Account, now time.Time) bool {
 	return a.HasRefreshToken() || a.Credential.ExpiryAssumed || a.CanServe(0, now)
 }
 
-// wasLeftAlive reports whether the grant of a disconnected account may have outlived the disconnect. A pending
-// revocation is counted when it has its result.
+// wasLeftAlive reports whether the grant of a disconnected account may have outlived the disconnect.
 func (r *Revoker) wasLeftAlive(a *model.Account) bool {
-	h, err := r.cfg.Store.History(a.Ref, 0, protocol.HistoryPage)
-	status, ok := model.RevocationStatusOf(a.Kind, h.Lines, time.Now())
-	gone := status.Outcome == model.GrantRevoked || status.Outcome == model.GrantAlreadyInvalid
-	return err != nil || !ok || !gone && status.Outcome != model.GrantPending
+	e, err := r.evidence(a)
+	return err != nil || outcomes.IsLeftValid(e, time.Now())
 }
 
 // tokens are the opened tokens of a record.
@@ -188,13 +164,14 @@ func (r *Revoker) openTokens(a *model.Account) (t tokens, err error) {
 }
 
 // compareTokens reports whether the account has the token on which an earlier grant rests, and whether it has any of
-// that grant's tokens.
+// that grant's tokens or a successor of them.
 func (r *Revoker) compareTokens(earlier, account *model.Account) (sameGrant, shared bool, err error) {
 	old, oldErr := r.openTokens(earlier)
 	now, err := r.openTokens(account)
 	sameRefresh := !old.refresh.IsZero() && old.refresh.Equal(now.refresh)
 	sameAccess := !old.access.IsZero() && old.access.Equal(now.access)
-	return sameRefresh || sameAccess && old.refresh.IsZero(), sameRefresh || sameAccess, cmp.Or(oldErr, err)
+	wasGivenRefresh := !old.refresh.IsZero() && bytes.Equal(account.Imports.Hash, account.HashOf(old.refresh))
+	return sameRefresh || sameAccess && old.refresh.IsZero(), sameRefresh || sameAccess || wasGivenRefresh, cmp.Or(oldErr, err)
 }
 
 // hasSameGrantToken is false if the tokens cannot be opened. They are compared again before a revocation.

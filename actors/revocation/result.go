@@ -1,133 +1,141 @@
 package revocation
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"sync/atomic"
+	"time"
 
 	"github.com/grantd/grantd/actors/protocol"
 	"github.com/grantd/grantd/internal/model"
 )
 
-// result says what became of a grant that had to be revoked.
+// result is how a revocation finishes, or that it is deferred.
 type result struct {
-	revocation    model.Revocation
-	decidedAs     model.Revoke // what the revocation asked for when the try began
-	what          model.What
-	code, detail  string
-	revealsOthers bool               // it depends on who else holds the grant
-	spared        bool               // it is skipped because an account holds the grant
-	deferred      bool               // it is skipped for now, and its tokens stay
-	watches       bool               // it is deferred only for a link or an install
-	left          model.OtherOutcome // why a replaced grant is skipped; empty: the other fields say it
+	revocation model.Revocation
+	decision
+	outcome model.GrantOutcome
 }
 
-// skip says that the provider was not asked, and why.
-func (res *result) skip(reason, detail string) {
-	res.what = model.WhatRevocationSkipped
-	res.code = reason
-	res.detail = detail
-}
+// errOverridden means that a disconnect has changed a revocation after a try had decided to spare its grant.
+var errOverridden = errors.New("the revocation was forced or resumed meanwhile")
 
-// fail says that the revocation is given up.
-func (res *result) fail(err error) {
-	res.what = model.WhatRevocationFailed
-	res.detail = "the provider did not take the revocation; the grant may live on there"
-	if f, ok := errors.AsType[*model.Failure](err); ok {
-		res.code = f.Code
+// store writes a result. Unless the revocation is deferred, the same write destroys its tokens.
+func (r *Revoker) store(ctx context.Context, res *result) error {
+	v := &res.revocation
+	if v.Origin == model.OriginDiscarded {
+		return r.storeDiscarded(ctx, res)
 	}
+	return r.update(ctx, v, func(d *protocol.Draft, stored model.Revocation) error {
+		hasChanged := stored.Choice != v.Choice || stored.State != v.State
+		if hasChanged && res.outcome == model.GrantKept {
+			return errOverridden
+		}
+		res.write(d, stored)
+		return nil
+	})
 }
 
-// write adds the line to the account's history, and destroys the tokens unless the revocation is deferred.
-func (res *result) write(d *protocol.Draft) {
-	line := d.Line(res.what, res.code, res.detail)
-	line.Generation = res.revocation.Account.Credential.Generation
-	line.Attempt = ""
-	line.RevealsOthers = res.revealsOthers
-	d.Revoked = []model.Revocation{res.revocation}
-	switch {
-	case res.watches:
-		d.Revoke = []model.Revocation{watching(res.revocation, d.Now)}
-	case res.deferred:
-		d.Revoke = []model.Revocation{deferred(res.revocation, d.Now)}
+func (res *result) write(d *protocol.Draft, stored model.Revocation) {
+	if res.action != keep {
+		d.Revoked = append(d.Revoked, stored)
+		d.After.Outcomes = d.After.Outcomes.With(res.summary(d.Now))
+	} else {
+		change(d, stored, deferred(res.revocation, res.decision, d.Now))
+		if stored.Origin == model.OriginReplaced { // It is still counted as remembered.
+			return
+		}
 	}
+	res.writeLine(d)
 	res.count(d)
 }
 
-// count adds the result to the account's other grants, if the account has got another grant since. A resumed revocation
-// was counted when it was deferred, or when the account was connected again.
-func (res *result) count(d *protocol.Draft) {
-	a := &res.revocation.Account
-	isEarlier := d.Rec.State != model.StateDisconnected || d.Rec.Credential.Generation > a.Credential.Generation
+// summary returns the finished outcome.
+func (res *result) summary(now time.Time) model.RevocationSummary {
+	v := &res.revocation
+	s := v.Summary()
+	s.RevocationStatus = model.RevocationStatus{Outcome: res.outcome, At: now, Reason: cmp.Or(string(res.countsAs), res.reason)}
+	s.NextTryAt = time.Time{}
+	s.Deadline = time.Time{}
+	if v.Origin == model.OriginDisconnect && v.State != model.RevocationPending {
+		s.Reason = model.ReasonDeferred
+	}
+	if s.Outcome == model.GrantRevoked {
+		s.Answer = model.RevocationAnswer{}
+	}
+	if s.Outcome == model.GrantRefused && s.WasInvalid {
+		s.Outcome = model.GrantAlreadyInvalid
+	}
+	return s
+}
+
+// writeLine adds the result to the history, from which versions before 1.4.0 make their reports.
+func (res *result) writeLine(d *protocol.Draft) {
+	v := &res.revocation
+	isRevoked := res.outcome == model.GrantRevoked
+	line := d.Line(res.what(), res.reason, res.detail)
+	line.Generation = v.Account.Credential.Generation
+	line.Attempt = ""
+	line.RevealsOthers = v.Summary().RevealsOthers
 	switch {
-	case a.Revoke == model.RevokeMoved:
+	case v.Origin == model.OriginReplaced:
+		line.Reason = model.ReasonDeferred
+		line.Detail = "a grant that a reconnect replaced, or that a link refused"
+		if !isRevoked {
+			line.Detail += ", may live on at the provider (" + string(res.otherOutcome()) + "): " + res.detail
+		}
+	case v.State != model.RevocationPending:
+		line.Reason = model.ReasonDeferred
+		if res.reason != "" {
+			line.Detail += " (" + res.reason + ")"
+		}
+	case v.Origin == model.OriginMoved && isRevoked:
+		line.Detail = "the grant from before the move, of integration " + v.Account.Integration
+	}
+}
+
+func (res *result) what() model.What {
+	switch res.outcome {
+	case model.GrantRevoked:
+		return model.WhatRevoked
+	case model.GrantRefused:
+		return model.WhatRevocationFailed
+	default:
+		return model.WhatRevocationSkipped
+	}
+}
+
+// count adds the result to the account's other grants, unless it is about the last one. A revocation that has been
+// deferred was counted then, or when the account was connected again.
+func (res *result) count(d *protocol.Draft) {
+	v := &res.revocation
+	isEarlier := d.Rec.State != model.StateDisconnected || d.Rec.Credential.Generation > v.Account.Credential.Generation
+	isUncounted := v.State == model.RevocationPending && v.Account.Kind == model.KindOAuth2
+	switch {
+	case v.Origin == model.OriginReplaced:
+		d.After.OtherGrants.Settle(res.otherOutcome())
+	case v.Origin == model.OriginMoved:
 		d.After.OtherGrants.Add(res.otherOutcome(), 1)
-	case isEarlier && res.what != model.WhatRevoked && res.code != model.ReasonDeferred && a.Kind == model.KindOAuth2:
+	case isEarlier && isUncounted && res.outcome != model.GrantRevoked:
 		d.After.OtherGrants.Add(model.OtherDisconnected, 1)
 	}
 }
 
-// describeReach returns what a line about a revoked grant has to add if the grant was not the account's last.
-func describeReach(a *model.Account) string {
-	if a.Revoke == model.RevokeMoved {
-		return "the grant from before the move, of integration " + a.Integration
+// otherOutcome returns how a replaced or a moved grant is counted.
+func (res *result) otherOutcome() model.OtherOutcome {
+	switch {
+	case res.countsAs != "":
+		return res.countsAs
+	case res.outcome == model.GrantRevoked && res.revocation.Account.Claim != nil:
+		return model.OtherRefreshing
+	case res.outcome == model.GrantRevoked:
+		return model.OtherRevoked
+	case res.outcome == model.GrantRefused:
+		return model.OtherRefused
+	case res.outcome == model.GrantNotRevocable:
+		return model.OtherNoWay
+	case res.revocation.Origin == model.OriginMoved && res.reason != model.ReasonGrantShared:
+		return model.OtherMoved
 	}
-	return ""
-}
-
-// storeResult finishes or defers a revocation. done is false if that could not be stored.
-func (r *Revoker) storeResult(ctx context.Context, res result) (done bool) {
-	within, cancel := context.WithTimeout(ctx, r.cfg.Policy.CommitTimeout)
-	defer cancel()
-	var err error
-	switch a := &res.revocation.Account; {
-	case a.Replaced:
-		err = r.storeReplaced(within, res)
-	case a.Revoke == model.RevokeDiscarded:
-		err = r.storeDiscarded(within, res)
-	default:
-		err = r.storeInHistory(within, res)
-	}
-	if errors.Is(err, errForced) {
-		return false
-	}
-	return err == nil || r.backOffAfterStoreError(ctx, res.revocation, err)
-}
-
-func (r *Revoker) storeInHistory(ctx context.Context, res result) error {
-	v := res.revocation
-	if v.Account.Revoke == model.RevokeResumed {
-		if res.code != "" {
-			res.detail += " (" + res.code + ")"
-		}
-		res.code = model.ReasonDeferred
-		res.revealsOthers = true // That there is a second line reveals the other account.
-	}
-	var isOverruled atomic.Bool
-	err := r.cfg.Accounts.Update(ctx, v.Account.Ref, func(d *protocol.Draft) {
-		if r.isOverruled(&res) {
-			isOverruled.Store(true)
-			return
-		}
-		res.write(d)
-		if isLate(&v) {
-			r.noteRevoking(d)
-		}
-	})
-	if isOverruled.Load() {
-		return errForced
-	}
-	if errors.Is(err, model.ErrNotFound) { // The account was removed just when its revocation was resumed.
-		err = r.destroy(ctx, v.Account.Ref, v)
-	}
-	if err == nil && !res.deferred {
-		r.index.remove(v)
-	}
-	return err
-}
-
-// destroy deletes revocations with their tokens, and writes neither the account's record nor its history.
-func (r *Revoker) destroy(ctx context.Context, ref model.Ref, all ...model.Revocation) error {
-	_, err := r.cfg.Store.Commit(ctx, model.Change{Ref: ref, OnlyRevocations: true, Revoked: all})
-	return err
+	return model.OtherShared
 }

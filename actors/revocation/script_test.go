@@ -20,11 +20,11 @@ import (
 // With "early", the entry lets grantd revoke a replaced grant while its account is connected.
 //
 //	account NAME GRANT       the account has this grant now
-//	disconnect NAME HOW      its grant is to be revoked; HOW is a model.Revoke
+//	disconnect NAME HOW      its grant is to be revoked; HOW is a model.Revoke, or "moved"
 //	discard NAME GRANT       nobody has confirmed this grant for the account
 //	reconnect NAME GRANT [import] [unverified]
 //	refuse NAME WHY GRANT    the account has refused this consent
-//	decide [as=HOW]          what becomes of the newest revocation
+//	decide [as=HOW]          what becomes of the newest revocation; HOW can also be "resumed"
 //	stored                   whether the last decision is resumed, if it is stored only now
 //	given FACT               one of the facts below
 //
@@ -50,6 +50,8 @@ func TestScripts(t *testing.T) {
 var facts = map[string]func(*cluster){
 	"not-leader":     func(c *cluster) { c.ownerErr = model.ErrNotOwner },
 	"shard-down":     func(c *cluster) { c.holdersErr = model.ErrNoQuorum },
+	"unidentified":   func(c *cluster) { c.hasUnidentified = true },
+	"lookup-fails":   func(c *cluster) { c.failsToIdentify = true },
 	"older-node":     func(c *cluster) { c.hasOlderNode = true },
 	"waiting-link":   func(c *cluster) { c.hasWaitingLink = true },
 	"link-expired":   func(c *cluster) { c.hasWaitingLink = false },
@@ -73,22 +75,20 @@ func (c *cluster) play(s *script.Step) string {
 		c.accounts[rec.Ref] = rec
 	case "disconnect":
 		rec := c.accounts[model.Ref{Tenant: s.Word()}]
-		rec.Revoke = model.Revoke(s.Word())
-		c.store(protocol.ToRevoke(model.NewID(), rec, time.Now()))
+		added := protocol.ToRevoke(model.NewID(), model.OriginDisconnect, rec, time.Now())
+		treatAs(&added[0], s.Word())
+		c.store(added)
 		rec.State = model.StateDisconnected
 		rec.Credential = model.SealedCredential{}
 		c.accounts[rec.Ref] = rec
 	case "discard":
 		rec := c.grant(s)
-		rec.Revoke = model.RevokeDiscarded
-		c.store(protocol.ToRevoke(model.NewID(), rec, time.Now()))
+		c.store(protocol.ToRevoke(model.NewID(), model.OriginDiscarded, rec, time.Now()))
 	case "reconnect":
 		return c.reconnect(s)
 	case "refuse":
 		rec := c.grant(s)
-		if err := c.revoker.noteRefused(context.Background(), rec, script.Choice(s, refusals)); err != nil {
-			s.Fatalf("%v", err)
-		}
+		c.update(rec.Ref, func(d *protocol.Draft) { c.revoker.noteRefused(d, rec, script.Choice(s, refusals)) })
 		return c.otherGrants(rec.Ref)
 	case "decide":
 		return c.decide(s)
@@ -126,7 +126,7 @@ func (c *cluster) grant(s *script.Step) model.Account {
 func (c *cluster) reconnect(s *script.Step) string {
 	rec := c.grant(s)
 	what := model.Import{Reauthorise: !s.Flag("import"), GrantID: rec.Grant.ID}
-	c.Update(context.Background(), rec.Ref, func(d *protocol.Draft) {
+	c.update(rec.Ref, func(d *protocol.Draft) {
 		d.After = rec
 		c.revoker.NoteReplaced(d, d.Rec, &what, s.Flag("unverified"))
 	})
@@ -141,7 +141,7 @@ func (c *cluster) otherGrants(ref model.Ref) string {
 		words = append(words, fmt.Sprint(outcome, "=", counts[outcome]))
 	}
 	for _, v := range c.revocations {
-		if v.Account.Ref == ref && v.Account.Revoke != model.RevokeDeferred {
+		if v.Account.Ref == ref && v.State != model.RevocationDeferred {
 			words = append(words, "due="+script.Short(time.Until(v.At)))
 		}
 	}
@@ -156,34 +156,51 @@ func (c *cluster) decide(s *script.Step) string {
 		return "nothing to revoke"
 	}
 	v := c.revocations[len(c.revocations)-1]
-	v.Account.Revoke = model.Revoke(s.Option("as", string(v.Account.Revoke)))
+	treatAs(&v, s.Option("as", ""))
 	c.hasResumed = false
-	res, err := c.revoker.decide(context.Background(), v)
+	f, err := c.revoker.gather(context.Background(), v)
 	if err != nil {
 		return "error: " + err.Error()
 	}
-	c.decided = res
-	verdict := string(res.what)
-	if reason := res.code + string(res.left); reason != "" {
+	if c.hasResumed {
+		s.Fatalf("a question has resumed other revocations")
+	}
+	c.decided = v
+	d := decide(f)
+	verdict := map[action]string{revoke: "revoked", wait: "waits", keep: "revocation_skipped", giveUp: "revocation_skipped"}[d.action]
+	if reason := d.reason + string(d.countsAs); reason != "" {
 		verdict += " (" + reason + ")"
 	}
-	if res.deferred {
+	if d.action == keep {
 		verdict += ", keeps tokens"
 	}
-	if c.hasResumed {
+	if d.isLastHolder {
 		verdict += ", resumes others"
 	}
-	if res.revealsOthers {
+	if d.revealsOthers && v.Origin != model.OriginReplaced { // All results of a replaced grant are hidden.
 		verdict += ", hidden"
 	}
-	if res.deferred && c.resumesAfter(res) {
+	if d.action == keep && c.resumesAfter(v) {
 		verdict += ", resumes itself"
 	}
 	return verdict
 }
 
-func (c *cluster) resumesAfter(res result) bool {
+func treatAs(v *model.Revocation, how string) {
+	switch how {
+	case "":
+	case "moved":
+		v.Origin = model.OriginMoved
+	case "resumed":
+		v.State = model.RevocationResumed
+	default:
+		v.State = model.RevocationPending
+		v.Choice = model.Revoke(how)
+	}
+}
+
+func (c *cluster) resumesAfter(v model.Revocation) bool {
 	c.hasResumed = false
-	c.revoker.resumeAfter(context.Background(), res)
+	c.revoker.recheckDeferred(context.Background(), v)
 	return c.hasResumed
 }

@@ -1,6 +1,7 @@
 package revocation
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -11,78 +12,149 @@ import (
 	"github.com/grantd/grantd/internal/time/retry"
 )
 
-// try asks the provider once, and stores the result. done is false if that was not possible.
+// storeErrorPause is the time before a revocation begins again that could not be read or written.
+const storeErrorPause = time.Second
+
+// try takes a revocation one step further. done is false if it has to begin again.
 func (r *Revoker) try(ctx context.Context, e model.Due) (done bool) {
 	v, err := r.cfg.Store.Revocation(e)
-	switch {
-	case errors.Is(err, model.ErrNotFound):
+	if errors.Is(err, model.ErrNotFound) {
 		return true
-	case err != nil:
-		r.cfg.Logger.Error("grant to be revoked could not be read", "account", e.Ref.String(), "err", err)
+	}
+	if err == nil {
+		r.index.written([]model.Revocation{v}, nil) // The write that stored it may have seemed to fail.
+		err = r.step(ctx, v)
+	}
+	hasChanged := errors.Is(err, model.ErrConflict) || errors.Is(err, errOverridden)
+	isInterrupted := ctx.Err() != nil || model.IsWait(err) // It begins again, after the pause or at the next leader.
+	if err != nil && !hasChanged && !isInterrupted {
+		r.cfg.Logger.Warn("a revocation could not be read or stored; it begins again", "account", e.Ref.String(), "err", err)
 		retry.Sleep(ctx, storeErrorPause)
-		return false
 	}
-	if isWatching(&v) {
-		return r.watch(ctx, v)
+	return err == nil
+}
+
+// step carries a decision out.
+func (r *Revoker) step(ctx context.Context, v model.Revocation) error {
+	f, err := r.gather(ctx, v)
+	if err = cmp.Or(ctx.Err(), err); err != nil {
+		return err
 	}
-	if v.Account.Revoke == model.RevokeDeferred {
-		return r.keepWaiting(ctx, v)
+	d := decide(f)
+	if d.isLastHolder && !r.resumeOthers(ctx, &f.Revocation) { // This revocation's retries carry the others through failures.
+		f.others.areUnknown = true
+		d = decide(f)
 	}
-	res, err := r.identifyAndDecide(ctx, &v)
-	if err == nil && res.what == model.WhatRevoked {
-		v, err = r.revokeUnderPermit(ctx, v)
-		res.revocation = v
-	}
-	if in := r.integration(v.Account.Integration); err == nil && res.spared && r.removesOrganisations(&v.Account, in) {
-		err = r.removeOrganisations(ctx, &res, in)
-		v = res.revocation
-	}
-	if ctx.Err() != nil || model.IsWait(err) {
-		return false // It begins again, after the pause or at the next leader.
-	}
+	f.RevealsOthers = d.revealsOthers
 	switch {
-	case err == nil && res.what == model.WhatRevoked:
-		r.cfg.Counters.Revoked.Add(1)
-		res.detail = describeReach(&v.Account)
-	case err == nil && res.spared:
-		r.cfg.Counters.Spared.Add(1)
+	case d.action == revoke:
+		return r.revokeNow(ctx, f, d)
+	case d.action == wait:
+		if d.reason == model.DelayUnidentified {
+			asking, cancel := context.WithTimeout(ctx, holdersTimeout)
+			defer cancel()
+			r.cfg.Accounts.LookUpUnidentified(asking, &f.Revocation)
+		}
+		return r.retryLater(ctx, f.Revocation, d.reason, 0)
+	case d.action == resume:
+		r.resumeIfLast(ctx, f) // If that fails, the scheduler finds the revocation still due.
+		return nil
+	case d.action == keep && v.State == model.RevocationDeferred:
+		return r.keepDeferred(ctx, v, d)
+	}
+	return r.spare(ctx, f, d)
+}
+
+// revokeNow asks the provider once.
+func (r *Revoker) revokeNow(ctx context.Context, f *facts, d decision) error {
+	res := &result{revocation: f.Revocation, decision: d, outcome: model.GrantRevoked}
+	v := &res.revocation
+	err := r.underPermit(ctx, &f.Account, func() (err error) {
+		*v, err = r.revoke(ctx, *v)
+		return err
+	})
+	switch {
+	case ctx.Err() != nil, r.isPaused(f, err):
+		return cmp.Or(ctx.Err(), err)
 	case err == nil:
+		r.cfg.Counters.Revoked.Add(1)
 	case errors.Is(err, model.ErrNoRevocation):
-		res.skip(model.ReasonNoRevocation, "the provider has no way to revoke; the grant may live on until the customer removes the app there")
-	case errors.Is(err, errRefreshing):
-		return r.scheduleRetry(ctx, v, v.Account.Claim.Lifetime)
-	case errors.Is(err, errUnidentified), isRetryable(err) && !r.tooOld(v):
-		return r.scheduleRetry(ctx, v, min(retryAfter(err), r.cfg.Policy.MaxRetryAfter))
-	case errors.Is(err, errHolders):
-		res.skip("", "the shards could not be asked for a day whether another account holds the grant")
+		res.outcome = model.GrantNotRevocable
+		res.reason = model.ReasonNoRevocation
+		res.detail = "the provider has no way to revoke; the grant may live on until the customer removes the app there"
+	case errors.Is(err, errRefreshing), !isFinal(err, v) && !r.tooOld(*v):
+		return r.retryRequest(ctx, f, *v, model.DelayRequestFailed, err)
 	default:
-		res.fail(err)
+		noteFailure(v, err)
+		res.outcome = model.GrantRefused
+		res.reason = v.Answer.Code
+		res.detail = "the provider did not take the revocation; the grant may live on there"
 		r.cfg.Counters.Failed.Add(1)
 		r.cfg.Logger.Warn("grant could not be revoked at the provider", "account", v.Account.Ref.String(), "integration", v.Account.Integration, "err", err)
 	}
-	r.resumeBefore(ctx, res)
-	if !r.storeResult(ctx, res) {
-		return false
-	}
-	r.resumeAfter(ctx, res)
-	return true
+	return r.finish(ctx, f, res)
 }
 
-// revokeUnderPermit returns the revocation as it is stored afterwards.
-func (r *Revoker) revokeUnderPermit(ctx context.Context, v model.Revocation) (model.Revocation, error) {
-	err := r.underPermit(ctx, &v.Account, func() (err error) {
-		v, err = r.revoke(ctx, v)
-		return err
-	})
-	return v, err
+// spare defers a revocation, or gives it up.
+func (r *Revoker) spare(ctx context.Context, f *facts, d decision) error {
+	res := &result{revocation: f.Revocation, decision: d, outcome: model.GrantKept}
+	if in := r.integration(f.Account.Integration); d.isSpared && f.isUndeferredDisconnect() && r.removesOrganisations(in) {
+		switch err := r.removeOrganisations(ctx, res, in); {
+		case ctx.Err() != nil, r.isPaused(f, err):
+			return cmp.Or(ctx.Err(), err)
+		case err != nil:
+			return r.retryRequest(ctx, f, res.revocation, model.DelayOrganisations, err)
+		}
+	}
+	if d.isSpared {
+		r.cfg.Counters.Spared.Add(1)
+	}
+	if f.State == model.RevocationDeferred {
+		r.cfg.Logger.Warn("a revocation that waited for other accounts was given up; the tokens may live on at the provider", "account", f.Account.Ref.String())
+	}
+	return r.finish(ctx, f, res)
+}
+
+// isPaused reports whether a request was not sent because of a pause that the scheduler observes too. That of a single
+// host is not among them.
+func (r *Revoker) isPaused(f *facts, err error) bool {
+	if !model.IsWait(err) {
+		return false
+	}
+	_, isClosed := r.pause(f.Account.Integration, time.Now())
+	return isClosed
+}
+
+// retryRequest follows a request that has failed with err. v is the revocation as it is stored now.
+func (r *Revoker) retryRequest(ctx context.Context, f *facts, v model.Revocation, reason string, err error) error {
+	if errors.Is(err, errRefreshing) {
+		return r.retryLater(ctx, v, model.DelayRefreshing, v.Account.Claim.Lifetime)
+	}
+	if in := r.integration(v.Account.Integration); in.CreatedAt.Equal(f.in.CreatedAt) && in.UpdatedAt.After(f.in.UpdatedAt) {
+		v.Tries = 0 // An edit during the request may have corrected the cause.
+	}
+	retryAfter := noteFailure(&v, err)
+	return r.retryLater(ctx, v, reason, min(retryAfter, r.cfg.Policy.MaxRetryAfter))
+}
+
+// finish resumes other revocations before it stores a result, so that a report is not final without them.
+func (r *Revoker) finish(ctx context.Context, f *facts, res *result) error {
+	if f.mayReleaseOthers() {
+		r.resumeIfLast(ctx, f)
+	}
+	err := r.store(ctx, res)
+	if err == nil && res.action == keep {
+		r.recheckDeferred(ctx, res.revocation)
+	}
+	return err
 }
 
 func (r *Revoker) underPermit(ctx context.Context, a *model.Account, call func() error) error {
-	// The integration may be deleted, and its revocations share one lane whatever their hosts.
+	// A pause or a hold of the integration does not apply to revocations.
 	req := health.Request{
 		Work:        model.WorkRevocation,
-		Integration: &integration.Integration{ID: a.Integration},
-		Account:     &model.Account{Ref: a.Ref},
+		Integration: &integration.Integration{ID: a.Integration, Entry: r.integration(a.Integration).Entry},
+		Account:     &model.Account{Ref: a.Ref, Variables: a.Variables},
 	}
 	return r.cfg.Admission.Call(ctx, req, call)
 }
@@ -101,22 +173,4 @@ func (r *Revoker) ask(ctx context.Context, v model.Revocation) error {
 	req := v.Account.TokenRequest(renewal, access)
 	req.ChangedAt = v.Account.UpdatedAt
 	return r.cfg.Provider.Revoke(ctx, req)
-}
-
-// isRetryable reports whether a failed revocation may succeed later. A refusal will not,
-// unless it refuses the client, which an operator can correct, or has no known reason.
-// Tokens that cannot be opened never will be.
-func isRetryable(err error) bool {
-	if errors.Is(err, model.ErrSealed) {
-		return false
-	}
-	f, ok := errors.AsType[*model.Failure](err)
-	return !ok || f.Class != model.Terminal && f.Class != model.Unrecognised
-}
-
-func retryAfter(err error) time.Duration {
-	if f, ok := errors.AsType[*model.Failure](err); ok {
-		return f.RetryAfter
-	}
-	return 0
 }

@@ -32,6 +32,10 @@ const (
 	Erase         Topic = "erase"
 	RevokingUsers Topic = "revoking_users"
 
+	AccountRevocations Topic = "account_revocations"
+	RevocationDelays   Topic = "revocation_delays"
+	AccountlessGrants  Topic = "accountless_grants"
+
 	OrganisationUsers Topic = "organisation_users"
 	Fitness           Topic = "fitness"
 )

@@ -70,8 +70,7 @@ type Account struct {
 	Usability *Usability
 
 	OtherGrants OtherGrants
-	// Replaced is set only in a [Revocation], for a grant that a reconnect has replaced or that the account has refused.
-	Replaced bool
+	Outcomes    Outcomes
 
 	CreatedAt time.Time
 	UpdatedAt time.Time
@@ -173,6 +172,7 @@ func (a Account) Clone() Account {
 	a.Variables = maps.Clone(a.Variables)
 	a.Facts = maps.Clone(a.Facts)
 	a.OtherGrants.Counts = maps.Clone(a.OtherGrants.Counts)
+	a.Outcomes = bytes.Clone(a.Outcomes)
 	a.Credential = a.Credential.clone()
 	a.Scopes = a.Scopes.clone()
 	a.Grant = a.Grant.clone()

@@ -12,7 +12,8 @@ type Change struct {
 	After  Account
 	Lines  []Line
 	Events []Event
-	// Revoke adds grants of the account to revoke. Revoked removes those that are done.
+	// Revoke adds grants of the account to revoke. Revoked removes stored ones, and the change fails if one of
+	// those has another revision by now. A revocation is changed by naming it in both.
 	Revoke, Revoked []Revocation
 	// Remove deletes the account with its history, and leaves nothing of it. Then only Ref,
 	// Expect and Before are set.

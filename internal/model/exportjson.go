@@ -53,7 +53,7 @@ func (a *accountJSON) members(refusal *StoredRefusal) map[string]any {
 		"Calls":               &a.Calls,
 		"Usability":           &a.Usability,
 		"OtherGrants":         &a.OtherGrants,
-		"Replaced":            &a.Replaced,
+		"Replaced":            new(bool), // It was never set in an account.
 		"NextRefreshAt":       &a.Schedule.NextRefreshAt,
 		"LastRefreshAt":       &a.Credential.LastRefreshAt,
 		"CreatedAt":           &a.CreatedAt,

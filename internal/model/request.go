@@ -222,6 +222,8 @@ type WaitingGrantQuery struct {
 	UnidentifiedOf string
 	// OnlyIdentifiable leaves out those of them whose person is not going to be known soon.
 	OnlyIdentifiable bool
+	// Variables are the URL variables of the grant that is asked about. A grant at another server cannot be the same.
+	Variables map[string]string
 }
 
 // GrantQuery asks how many active accounts hold a grant, or tokens that come from one

@@ -24,15 +24,6 @@ const (
 	// RevokeLeaked is RevokeAlways also if the account is authorised again before the
 	// provider has answered: strangers may have the old tokens. Only nodes choose it.
 	RevokeLeaked Revoke = "leaked"
-	// RevokeDiscarded is RevokeAuto for a grant that no account has ever held, see
-	// [AccountOperations.Discard]. Only nodes choose it.
-	RevokeDiscarded Revoke = "discarded"
-	// RevokeMoved is RevokeAuto for the grant that an account had before it moved to another integration.
-	RevokeMoved Revoke = "moved"
-	// RevokeDeferred marks a revocation that waits until the last account of the same grant has left, and
-	// RevokeResumed one whose wait is over.
-	RevokeDeferred Revoke = "deferred"
-	RevokeResumed  Revoke = "resumed"
 )
 
 // ReasonDeferred is the reason of the line that says what became of a revocation that had waited for other accounts.
@@ -52,19 +43,88 @@ func ParseRevoke(s string) (Revoke, error) {
 // KeepsSharedGrant reports whether a grant stays that another account holds.
 func (r Revoke) KeepsSharedGrant() bool { return r != RevokeAlways && r != RevokeLeaked }
 
-// Revocation is a grant of a disconnected account, or a discarded one, that still has to be revoked at
-// its provider. Only the revocation still holds the account's tokens, and callers cannot
-// get them.
+// GrantOrigin says how grantd came to give a grant up.
+type GrantOrigin string
+
+// The origins. They are stored.
+const (
+	OriginDisconnect GrantOrigin = "disconnect"
+	OriginReplaced   GrantOrigin = "replaced"  // a reconnect has replaced it, or its account has refused it
+	OriginMoved      GrantOrigin = "moved"     // its account has moved to another integration
+	OriginDiscarded  GrantOrigin = "discarded" // no account has ever held it, see [AccountOperations.Discard]
+)
+
+// RevocationState says how far a stored revocation is. A finished one is a [RevocationSummary].
+type RevocationState string
+
+// The states. They are stored.
+const (
+	RevocationPending  RevocationState = "pending"
+	RevocationDeferred RevocationState = "deferred" // its tokens are kept until the grant's last holder has left
+	RevocationResumed  RevocationState = "resumed"  // it is pending again after that
+)
+
+// ReasonAwaited is the reason of a revocation that is deferred only for a link or an install.
+const ReasonAwaited = "grant_awaited"
+
+// Revocation is a grant that grantd has given up, and that still has to be revoked at its provider. Only the
+// revocation still holds the tokens, and callers cannot get them.
 type Revocation struct {
 	ID string // unique within its account
 	// Account is the record before the disconnect: its sealed tokens, and what is
 	// needed to reach the provider.
 	Account Account
-	Since   time.Time // when the account was disconnected
-	At      time.Time // the time of the next try
-	Tries   int       // tries that have failed, or have found the grant in a link or an install
+	// HadFurtherSecrets is set for a discarded grant that came with some. An account counts its own.
+	HadFurtherSecrets bool
+
+	Choice Revoke // the caller's
+	Origin GrantOrigin
+	State  RevocationState
+	// Reason says why it is deferred, or is one of the Delay constants. It is empty before the first try, and after a
+	// try by a version before 1.4.0.
+	Reason        string
+	RevealsOthers bool // see [RevocationSummary.RevealsOthers]
+	Answer        RevocationAnswer
+
+	Since time.Time // when it got its state; for a deferred one, when the grant last had a holder
+	At    time.Time // the time of the next try
+	Tries int       // in a row with the same reason
 	// Revision is the revision of the stored revocation; 0: it is not stored yet.
 	Revision uint64
+}
+
+// SparesOthers reports whether the grant stays if another account holds it. The choice to spare nobody does not outlast
+// a deferral.
+func (r *Revocation) SparesOthers() bool {
+	return r.Choice.KeepsSharedGrant() || r.State != RevocationPending
+}
+
+// Deadline returns when a revocation that is not deferred is given up.
+func (r *Revocation) Deadline() time.Time { return r.Since.Add(RevocationRetryPeriod) }
+
+// Summary describes the revocation as it is now.
+func (r *Revocation) Summary() RevocationSummary {
+	a := &r.Account
+	s := RevocationSummary{
+		ID:               r.ID,
+		Origin:           r.Origin,
+		Integration:      a.Integration,
+		Generation:       a.Credential.Generation,
+		RevocationStatus: RevocationStatus{Outcome: GrantPending, At: r.Since, Reason: r.Reason},
+		Answer:           r.Answer,
+		RevealsOthers:    r.RevealsOthers || r.State != RevocationPending || r.Origin == OriginReplaced,
+		WasInvalid:       a.State == StateNeedsReauth && ShowsInvalidGrant(a.Reason) && !a.MayRefresh(),
+	}
+	if r.State != RevocationDeferred {
+		s.NextTryAt = r.At
+		s.Deadline = r.Deadline()
+		return s
+	}
+	s.Outcome = GrantKept
+	if r.Reason != ReasonReauthorised {
+		s.Reason = ReasonGrantShared
+	}
+	return s
 }
 
 // Due returns the schedule entry of the next try.

@@ -25,6 +25,11 @@ const (
 	OtherRefreshing   OtherOutcome = "refreshing"   // a refresh may have replaced the tokens that were revoked
 	OtherNotKept      OtherOutcome = "not_kept"     // its tokens could not be kept
 
+	OtherUnclaimed OtherOutcome = "unclaimed" // it came from an install that nobody claimed
+	// OtherSecrets counts the times that grantd has destroyed [FurtherSecrets], which it never revokes.
+	OtherSecrets OtherOutcome = "further_secrets"
+	// OtherPending is only in reports. It counts grants that are still being revoked.
+	OtherPending OtherOutcome = "pending"
 	// OtherNotCounted is only in reports. It counts accounts that may have had further grants, see [OtherGrants.Complete].
 	OtherNotCounted OtherOutcome = "not_counted"
 )
@@ -45,7 +50,8 @@ func CountLiving(counts map[string]int) (living int) {
 type OtherGrants struct {
 	// Counts has no zeros. It is replaced, and never changed in place.
 	Counts map[OtherOutcome]int `json:"counts,omitempty"`
-	// Revoking is set while a remembered, deferred or moved grant of a disconnected account is being revoked.
+	// Revoking is set while a remembered, deferred or moved grant of a disconnected account is being revoked. It is
+	// for readers who cannot see the stored revocations, such as versions before 1.4.0.
 	Revoking bool `json:"revoking,omitempty"`
 	// Complete is set if the grants have been counted since the account was created. Releases before 1.2.0 count none.
 	Complete bool `json:"complete,omitempty"`

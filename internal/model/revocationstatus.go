@@ -16,19 +16,27 @@ const (
 	GrantNotRevocable   GrantOutcome = "no_way"  // the provider has no way to revoke it
 	GrantAlreadyInvalid GrantOutcome = "ended"   // there was nothing left to revoke
 	GrantKept           GrantOutcome = "kept"    // it was left alive on purpose: Reason says why
-	GrantUnknown        GrantOutcome = "unknown" // the history does not reach back so far
+	GrantUnknown        GrantOutcome = "unknown" // it was never recorded, or only in lines of history that are gone
 )
 
-// RevocationStatus is what became of the grant that an account held when it was last disconnected.
+// MayBeValid reports whether the tokens of a grant with the outcome may still work.
+func (o GrantOutcome) MayBeValid() bool { return o != GrantRevoked && o != GrantAlreadyInvalid }
+
+// RevocationStatus is what became of a grant.
 type RevocationStatus struct {
-	Outcome GrantOutcome
-	At      time.Time // when that was known; for GrantPending, when the account was disconnected
-	Reason  string    // a code of the provider, or a reason of grantd; may be empty
+	Outcome GrantOutcome `json:"outcome"`
+	At      time.Time    `json:"at,omitzero"`      // when that was known; for GrantPending, when the account was disconnected
+	Reason  string       `json:"reason,omitempty"` // a code of the provider, or a reason of grantd; may be empty
 }
 
 // lateAnswerWindow is for how long after a disconnect the answer of a refresh may come that was under
 // way. Its tokens must be revoked, too.
 const lateAnswerWindow = 2 * time.Minute
+
+// AwaitsLateAnswer reports whether a refresh may still bring tokens after the disconnect that a line records.
+func AwaitsLateAnswer(disconnect *Line, now time.Time) bool {
+	return disconnect.Attempt != "" && now.Sub(disconnect.At) < lateAnswerWindow
+}
 
 // RevocationStatusOf reads from an account's history, newest line first, what became of its grant. ok is false if
 // the lines do not reach back to the disconnect.
@@ -66,8 +74,6 @@ func RevocationStatusOf(kind Kind, history []NumberedLine, now time.Time) (statu
 	case status.Outcome == GrantPending && age > RevocationRetryPeriod+time.Hour && neverFetched(kind, history[at:]):
 		status.Outcome = GrantAlreadyInvalid
 		status.Reason = ReasonNoTokens
-	case status.Outcome != GrantPending && left.Attempt != "" && age < lateAnswerWindow:
-		return RevocationStatus{Outcome: GrantPending, At: left.At}, true
 	}
 	return status, true
 }

@@ -13,9 +13,10 @@ import (
 // until ctx ends.
 func (core *Core) startOffboarding(ctx context.Context, c CoreConfig) {
 	core.Offboarding = offboarding.New(offboarding.Config{
-		Accounts: func() offboarding.Accounts { return core.Accounts() },
-		Jobs:     core.Registry.Jobs,
-		Signing:  core.Registry.Signing,
+		Accounts:      func() offboarding.Accounts { return core.Accounts() },
+		RevocationsOf: core.Revocations.OfAccount,
+		Jobs:          core.Registry.Jobs,
+		Signing:       core.Registry.Signing,
 		Owned: offboarding.Owned{
 			Integrations: core.Registry.Integrations,
 			APIKeys:      core.Registry.Keys,

@@ -74,7 +74,10 @@ func (core *Core) canRememberGrants() bool { return core.Member.Gate().AllHave(f
 func (core *Core) services() rpc.Services {
 	return rpc.Services{
 		Owned: replicaReader{core.Actors, core}, Fates: core.Actors, Took: core.auditServiceHandout, Routed: core.callersAccounts(), Keys: apiKeys{core},
-		Answerers: []rpc.Answerer{core.auditParcels(), core.auditPages(), core.deliveries(), core.replays(), core.reports(), core.sealedCounts(), core.exports(), core.integrationChecks(), core.cancellations(), core.erasures(), core.revokingUsers(), core.organisationUsers()},
+		Answerers: []rpc.Answerer{
+			core.auditParcels(), core.auditPages(), core.deliveries(), core.replays(), core.reports(), core.sealedCounts(), core.exports(), core.integrationChecks(), core.cancellations(), core.erasures(), core.revokingUsers(), core.organisationUsers(),
+			core.Revocations.ofAccount(), core.Revocations.delays(), core.Revocations.accountless(),
+		},
 		Exchanger: core.exchanger, ExchangeFor: core.ledger.ExchangeFor, CheckTransfer: core.checkImportTransfer,
 		Snapshots: core,
 		Cursors:   core.cursors(), Rates: core.rates, Profiles: core.Registry.Profiles,

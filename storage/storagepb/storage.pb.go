@@ -597,6 +597,7 @@ type AccountRecord struct {
 	ConnectionEntries   []byte                 `protobuf:"bytes,90,opt,name=connection_entries,json=connectionEntries,proto3" json:"connection_entries,omitempty"`
 	ConnectionsGapUntil *timestamppb.Timestamp `protobuf:"bytes,91,opt,name=connections_gap_until,json=connectionsGapUntil,proto3" json:"connections_gap_until,omitempty"`
 	ConnectionsNextLine uint64                 `protobuf:"varint,92,opt,name=connections_next_line,json=connectionsNextLine,proto3" json:"connections_next_line,omitempty"`
+	Outcomes            []byte                 `protobuf:"bytes,93,opt,name=outcomes,proto3" json:"outcomes,omitempty"` // model.Outcomes
 	unknownFields       protoimpl.UnknownFields
 	sizeCache           protoimpl.SizeCache
 }
@@ -1259,6 +1260,13 @@ func (x *AccountRecord) GetConnectionsNextLine() uint64 {
 		return x.ConnectionsNextLine
 	}
 	return 0
+}
+
+func (x *AccountRecord) GetOutcomes() []byte {
+	if x != nil {
+		return x.Outcomes
+	}
+	return nil
 }
 
 // UsabilityRecord is model.Usability, without the cause of its mark.
@@ -2371,12 +2379,22 @@ func (x *DeliveryRecord) GetError() string {
 // RevocationRecord is model.Revocation but for the account's name, its id
 // and the time of the next try, which are the key.
 type RevocationRecord struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Account       []byte                 `protobuf:"bytes,1,opt,name=account,proto3" json:"account,omitempty"` // an AccountRecord
-	Since         *timestamppb.Timestamp `protobuf:"bytes,2,opt,name=since,proto3" json:"since,omitempty"`
-	Tries         int64                  `protobuf:"varint,3,opt,name=tries,proto3" json:"tries,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Account []byte                 `protobuf:"bytes,1,opt,name=account,proto3" json:"account,omitempty"` // an AccountRecord
+	Since   *timestamppb.Timestamp `protobuf:"bytes,2,opt,name=since,proto3" json:"since,omitempty"`
+	Tries   int64                  `protobuf:"varint,3,opt,name=tries,proto3" json:"tries,omitempty"`
+	// A version before 1.4.0 drops the other fields when it writes the revocation.
+	Choice            string                 `protobuf:"bytes,4,opt,name=choice,proto3" json:"choice,omitempty"`
+	Origin            string                 `protobuf:"bytes,5,opt,name=origin,proto3" json:"origin,omitempty"`
+	State             string                 `protobuf:"bytes,6,opt,name=state,proto3" json:"state,omitempty"`
+	Reason            string                 `protobuf:"bytes,7,opt,name=reason,proto3" json:"reason,omitempty"`
+	RevealsOthers     bool                   `protobuf:"varint,8,opt,name=reveals_others,json=revealsOthers,proto3" json:"reveals_others,omitempty"`
+	AnswerAt          *timestamppb.Timestamp `protobuf:"bytes,9,opt,name=answer_at,json=answerAt,proto3" json:"answer_at,omitempty"`
+	AnswerStatus      int64                  `protobuf:"varint,10,opt,name=answer_status,json=answerStatus,proto3" json:"answer_status,omitempty"`
+	AnswerCode        string                 `protobuf:"bytes,11,opt,name=answer_code,json=answerCode,proto3" json:"answer_code,omitempty"`
+	HadFurtherSecrets bool                   `protobuf:"varint,12,opt,name=had_further_secrets,json=hadFurtherSecrets,proto3" json:"had_further_secrets,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *RevocationRecord) Reset() {
@@ -2430,6 +2448,69 @@ func (x *RevocationRecord) GetTries() int64 {
 	return 0
 }
 
+func (x *RevocationRecord) GetChoice() string {
+	if x != nil {
+		return x.Choice
+	}
+	return ""
+}
+
+func (x *RevocationRecord) GetOrigin() string {
+	if x != nil {
+		return x.Origin
+	}
+	return ""
+}
+
+func (x *RevocationRecord) GetState() string {
+	if x != nil {
+		return x.State
+	}
+	return ""
+}
+
+func (x *RevocationRecord) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *RevocationRecord) GetRevealsOthers() bool {
+	if x != nil {
+		return x.RevealsOthers
+	}
+	return false
+}
+
+func (x *RevocationRecord) GetAnswerAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.AnswerAt
+	}
+	return nil
+}
+
+func (x *RevocationRecord) GetAnswerStatus() int64 {
+	if x != nil {
+		return x.AnswerStatus
+	}
+	return 0
+}
+
+func (x *RevocationRecord) GetAnswerCode() string {
+	if x != nil {
+		return x.AnswerCode
+	}
+	return ""
+}
+
+func (x *RevocationRecord) GetHadFurtherSecrets() bool {
+	if x != nil {
+		return x.HadFurtherSecrets
+	}
+	return false
+}
+
 var File_storage_proto protoreflect.FileDescriptor
 
 const file_storage_proto_rawDesc = "" +
@@ -2468,7 +2549,7 @@ const file_storage_proto_rawDesc = "" +
 	"conf_index\x18\x03 \x01(\x04R\tconfIndex\x12\x12\n" +
 	"\x04conf\x18\x04 \x01(\fR\x04conf\x12\x16\n" +
 	"\x06counts\x18\x0f \x01(\x04R\x06counts\x12#\n" +
-	"\raccount_index\x18\t \x01(\x04R\faccountIndexJ\x04\b\x05\x10\x06J\x04\b\x06\x10\aJ\x04\b\b\x10\tJ\x04\b\r\x10\x0eJ\x04\b\x0e\x10\x0fJ\x04\b\a\x10\b\"\xd5#\n" +
+	"\raccount_index\x18\t \x01(\x04R\faccountIndexJ\x04\b\x05\x10\x06J\x04\b\x06\x10\aJ\x04\b\b\x10\tJ\x04\b\r\x10\x0eJ\x04\b\x0e\x10\x0fJ\x04\b\a\x10\b\"\xf1#\n" +
 	"\rAccountRecord\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12 \n" +
 	"\vintegration\x18\x02 \x01(\tR\vintegration\x12\x1a\n" +
@@ -2573,7 +2654,8 @@ const file_storage_proto_rawDesc = "" +
 	"\x14grant_check_replaced\x18Y \x01(\bR\x12grantCheckReplaced\x12-\n" +
 	"\x12connection_entries\x18Z \x01(\fR\x11connectionEntries\x12N\n" +
 	"\x15connections_gap_until\x18[ \x01(\v2\x1a.google.protobuf.TimestampR\x13connectionsGapUntil\x122\n" +
-	"\x15connections_next_line\x18\\ \x01(\x04R\x13connectionsNextLine\x1a<\n" +
+	"\x15connections_next_line\x18\\ \x01(\x04R\x13connectionsNextLine\x12\x1a\n" +
+	"\boutcomes\x18] \x01(\fR\boutcomes\x1a<\n" +
 	"\x0eVariablesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a8\n" +
@@ -2710,11 +2792,22 @@ const file_storage_proto_rawDesc = "" +
 	"\x06status\x18\b \x01(\x03R\x06status\x12\x16\n" +
 	"\x06answer\x18\t \x01(\tR\x06answer\x12\x14\n" +
 	"\x05error\x18\n" +
-	" \x01(\tR\x05error\"t\n" +
+	" \x01(\tR\x05error\"\xa8\x03\n" +
 	"\x10RevocationRecord\x12\x18\n" +
 	"\aaccount\x18\x01 \x01(\fR\aaccount\x120\n" +
 	"\x05since\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\x05since\x12\x14\n" +
-	"\x05tries\x18\x03 \x01(\x03R\x05triesB,Z*github.com/grantd/grantd/storage/storagepbb\x06proto3"
+	"\x05tries\x18\x03 \x01(\x03R\x05tries\x12\x16\n" +
+	"\x06choice\x18\x04 \x01(\tR\x06choice\x12\x16\n" +
+	"\x06origin\x18\x05 \x01(\tR\x06origin\x12\x14\n" +
+	"\x05state\x18\x06 \x01(\tR\x05state\x12\x16\n" +
+	"\x06reason\x18\a \x01(\tR\x06reason\x12%\n" +
+	"\x0ereveals_others\x18\b \x01(\bR\rrevealsOthers\x127\n" +
+	"\tanswer_at\x18\t \x01(\v2\x1a.google.protobuf.TimestampR\banswerAt\x12#\n" +
+	"\ranswer_status\x18\n" +
+	" \x01(\x03R\fanswerStatus\x12\x1f\n" +
+	"\vanswer_code\x18\v \x01(\tR\n" +
+	"answerCode\x12.\n" +
+	"\x13had_further_secrets\x18\f \x01(\bR\x11hadFurtherSecretsB,Z*github.com/grantd/grantd/storage/storagepbb\x06proto3"
 
 var (
 	file_storage_proto_rawDescOnce sync.Once
@@ -2817,11 +2910,12 @@ var file_storage_proto_depIdxs = []int32{
 	24, // 57: grantd.storage.v1.DeliveryRecord.last_at:type_name -> google.protobuf.Timestamp
 	24, // 58: grantd.storage.v1.DeliveryRecord.next_at:type_name -> google.protobuf.Timestamp
 	24, // 59: grantd.storage.v1.RevocationRecord.since:type_name -> google.protobuf.Timestamp
-	60, // [60:60] is the sub-list for method output_type
-	60, // [60:60] is the sub-list for method input_type
-	60, // [60:60] is the sub-list for extension type_name
-	60, // [60:60] is the sub-list for extension extendee
-	0,  // [0:60] is the sub-list for field type_name
+	24, // 60: grantd.storage.v1.RevocationRecord.answer_at:type_name -> google.protobuf.Timestamp
+	61, // [61:61] is the sub-list for method output_type
+	61, // [61:61] is the sub-list for method input_type
+	61, // [61:61] is the sub-list for extension type_name
+	61, // [61:61] is the sub-list for extension extendee
+	0,  // [0:61] is the sub-list for field type_name
 }
 
 func init() { file_storage_proto_init() }

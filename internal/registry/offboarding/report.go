@@ -36,12 +36,13 @@ func (o *Offboarding) report(ctx context.Context, j jobs.Job, w io.Writer) error
 	}
 	totals, comma := make(map[string]int), ""
 	others := make(map[string]int)
-	revoked := o.revokedGrantsOf(j)
+	reader := o.outcomesOf(j)
+	reader.acceptsReplicas = true
 	for page, err := range o.pages(ctx, j) {
 		if err != nil {
 			return err
 		}
-		lines, err := o.grants(ctx, j, page.Accounts, revoked)
+		lines, err := reader.grants(ctx, page.Accounts, others)
 		if err != nil {
 			return err
 		}
@@ -55,9 +56,6 @@ func (o *Offboarding) report(ctx context.Context, j jobs.Job, w io.Writer) error
 			}
 			comma = ","
 			totals[line.Outcome]++
-			if line.OtherGrants != nil {
-				addCounts(others, *line.OtherGrants)
-			}
 		}
 	}
 	tail, err := json.Marshal(struct {
@@ -70,39 +68,34 @@ func (o *Offboarding) report(ctx context.Context, j jobs.Job, w io.Writer) error
 	return err
 }
 
-// grants describes what became of the grants of some accounts, in their order.
-func (o *Offboarding) grants(ctx context.Context, j jobs.Job, accounts []model.AccountView, revoked *revokedGrants) ([]wire.RevokedGrant, error) {
-	all := make([]wire.RevokedGrant, len(accounts))
-	at := make(map[model.Ref]int, len(accounts))
-	for i, a := range accounts {
-		at[a.Ref] = i
+// grants describes what became of the grants of some accounts, in their order. It adds their other grants to others.
+func (r *outcomeReader) grants(ctx context.Context, accounts []model.AccountView, others map[string]int) (lines []wire.RevokedGrant, err error) {
+	all := make(map[model.Ref]*accountOutcome, len(accounts))
+	for _, a := range accounts {
+		all[a.Ref] = new(accountOutcome)
 	}
-	err := each(accounts, func(a model.AccountView) error {
-		status, ok, err := o.outcome(ctx, j, a, revoked)
-		if ok && err == nil {
-			all[at[a.Ref]] = o.grant(a, status)
-		}
+	err = each(accounts, func(a model.AccountView) (err error) {
+		*all[a.Ref], err = r.outcome(ctx, a)
 		return err
 	})
-	parts := all[:0]
-	for _, g := range all {
-		if g.Account != "" {
-			parts = append(parts, g)
+	for _, a := range accounts {
+		out := all[a.Ref]
+		addCounts(others, out.others)
+		if out.Outcome != "" {
+			lines = append(lines, r.grant(a, out.RevocationStatus, out.others))
 		}
 	}
-	return parts, err
+	return lines, err
 }
 
-func (o *Offboarding) grant(a model.AccountView, status model.RevocationStatus) wire.RevokedGrant {
+func (o *Offboarding) grant(a model.AccountView, status model.RevocationStatus, others map[string]int) wire.RevokedGrant {
 	g := wire.RevokedGrant{
 		Account: a.Ref.String(), Integration: a.Integration, Provider: a.Provider, Outcome: string(status.Outcome), Reason: status.Reason, At: wire.At(status.At),
 	}
-	others := otherGrants(&a.Account)
 	if len(others) > 0 {
 		g.OtherGrants = &others
 	}
-	isGone := status.Outcome == model.GrantRevoked || status.Outcome == model.GrantAlreadyInvalid
-	if isGone && model.CountLiving(others) == 0 && others[string(model.OtherNotCounted)] == 0 {
+	if !status.Outcome.MayBeValid() && model.CountLiving(others) == 0 && others[string(model.OtherNotCounted)] == 0 {
 		return g
 	}
 	if in, ok := o.Owned.Integrations.Integration(a.Integration); ok {

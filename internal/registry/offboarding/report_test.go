@@ -3,6 +3,7 @@ package offboarding
 import (
 	"bytes"
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"sync"
@@ -49,8 +50,11 @@ func newOffboarding(t *testing.T, accounts Accounts) *Offboarding {
 	r, _, _ := storestest.World(t)
 	return New(Config{
 		Accounts: func() Accounts { return accounts },
-		Jobs:     r.Jobs,
-		Signing:  r.Signing,
+		RevocationsOf: func(context.Context, model.Ref) (model.AccountRevocations, error) {
+			return model.AccountRevocations{}, errors.ErrUnsupported
+		},
+		Jobs:    r.Jobs,
+		Signing: r.Signing,
 		Owned: Owned{
 			Integrations: r.Integrations,
 			APIKeys:      r.Keys,

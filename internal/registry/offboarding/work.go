@@ -36,14 +36,14 @@ type work struct {
 	exchangesOver bool
 
 	// The present pass over the job's accounts.
-	after   model.Ref
-	began   time.Time
-	seen    int
-	grants  map[model.GrantOutcome]int
-	others  map[string]int
-	revoked *revokedGrants
-	settled bool          // no grant was pending in the last pass
-	pause   time.Duration // after the last pass
+	after    model.Ref
+	began    time.Time
+	seen     int
+	grants   map[model.GrantOutcome]int
+	others   map[string]int
+	outcomes *outcomeReader
+	settled  bool          // no grant was pending in the last pass
+	pause    time.Duration // after the last pass
 }
 
 // Run works on the jobs while this node leads the meta group, until ctx ends.
@@ -168,7 +168,9 @@ type tally struct {
 func (t *tally) add(o model.GrantOutcome, others map[string]int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.of[o]++
+	if o != "" {
+		t.of[o]++
+	}
 	addCounts(t.others, others)
 }
 
