@@ -58,7 +58,7 @@ func (c *Connect) admit(ctx context.Context, name string, r *record, grant intak
 	if of, _ := c.integration(r.Integration); r.lacksChoices(of, &grant.Import) {
 		request.Refusal = model.ErrProviderUnavailable
 	}
-	admitted, err := c.intake.Admit(ctx, grant, request)
+	admitted, err := c.intake.AdmitOnce(ctx, grant, request)
 	if err == nil && request.Waits {
 		grant.Loan = admitted.Loan
 		err = c.holdOrDiscard(ctx, name, r, grant, secret, state)
@@ -79,7 +79,9 @@ func (c *Connect) holdOrDiscard(ctx context.Context, name string, r *record, gra
 		request := c.request(name, r)
 		request.Refusal = cmp.Or(request.CheckOpen(), err)
 		grant.WaitsIn = name
-		_, err = c.intake.Admit(ctx, grant, request)
+		_, err = c.intake.AdmitOnce(ctx, grant, request)
+	} else if err != nil {
+		c.intake.NoteLost(ctx, grant)
 	}
 	return err
 }

@@ -43,6 +43,7 @@ type Installs interface {
 
 // Install is what an install has brought.
 type Install struct {
+	ID          string
 	Integration string
 	Variables   map[string]string
 	Grant       model.Grant // It has a Profile.
@@ -59,7 +60,7 @@ type Install struct {
 // GrantFor returns the install's grant. into describes its account, and is empty while there is none.
 func (i *Install) GrantFor(into model.Import) intake.Grant {
 	into.Integration, into.Variables = i.Integration, i.Variables
-	g := intake.Grant{Import: i.Grant.Import(into, i.ReceivedAt), Answer: &i.Grant, SentAt: i.SentAt, ReceivedAt: i.ReceivedAt}
+	g := intake.Grant{Import: i.Grant.Import(into, i.ReceivedAt), OutcomeID: i.ID, Answer: &i.Grant, SentAt: i.SentAt, ReceivedAt: i.ReceivedAt}
 	if i.TakenBy != (model.Ref{}) {
 		g.Loan = &intake.Loan{Tenant: i.TakenBy.Tenant, Account: i.TakenBy.ID}
 	}
@@ -207,7 +208,14 @@ func (c *Connect) refuseClaim(ctx context.Context, name string, f flow) error {
 // takeInstall makes the install the link's own, before its confirmed grant is stored.
 func (c *Connect) takeInstall(ctx context.Context, name string, r *record) error {
 	copied := r.Held.Copy
-	err := c.installs.Take(ctx, r.Install, name, copied != nil && copied.Account == "")
+	withTokens := copied != nil && copied.Account == ""
+	var err error
+	if !withTokens {
+		err = c.abandonInstall(ctx, r.Install)
+	}
+	if err == nil {
+		err = c.installs.Take(ctx, r.Install, name, withTokens)
+	}
 	switch {
 	case !errors.Is(err, ErrNoInstall) && !errors.Is(err, ErrInstallClaimed):
 		return err
@@ -215,4 +223,16 @@ func (c *Connect) takeInstall(ctx context.Context, name string, r *record) error
 		return nil
 	}
 	return &intake.Ended{Err: endedError("install_ended")}
+}
+
+// abandonInstall records the tokens of an install that is taken without them, which happens only if they are outdated.
+func (c *Connect) abandonInstall(ctx context.Context, id string) error {
+	install, err := c.installs.Open(ctx, id)
+	switch {
+	case errors.Is(err, ErrInstallClaimed): // This link may have taken it in an earlier try.
+		return nil
+	case err != nil:
+		return err
+	}
+	return c.intake.AbandonOutdated(ctx, install.GrantFor(model.Import{}))
 }

@@ -171,6 +171,11 @@ func (c *Connect) storeHeld(ctx context.Context, name string, r *record) (model.
 			end.signedInAs = c.sealRefused(ctx, name, r, grant.Profile)
 		}
 	}
+	if r.reopensAfter(end) {
+		if err := c.intake.AbandonUnsettled(ctx, c.describeHeld(ctx, name, r), admitted); err != nil {
+			return model.AccountView{}, err
+		}
+	}
 	code := r.Held.Code
 	_, failed := c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
 		isSameGrant := r.holdsGrant() && bytes.Equal(r.Held.Code, code)
@@ -186,11 +191,15 @@ func (c *Connect) storeHeld(ctx context.Context, name string, r *record) (model.
 	return admitted.Account, err
 }
 
+// reopensAfter reports whether the link erases its grant, so that the person can try again.
+func (r *record) reopensAfter(end ending) bool {
+	return r.ConfirmURL == "" && slices.Contains([]Outcome{OutcomeOtherIdentity, OutcomeUnidentified, OutcomeDuplicate}, end.outcome)
+}
+
 // endHeld records what has become of a held grant. With keepsGrant, the sweep has yet to discard it.
 func (r *record) endHeld(end ending, keepsGrant bool) (events []model.Event) {
-	mayTryAgain := slices.Contains([]Outcome{OutcomeOtherIdentity, OutcomeUnidentified, OutcomeDuplicate}, end.outcome)
 	switch {
-	case mayTryAgain && r.ConfirmURL == "":
+	case r.reopensAfter(end):
 		return r.reopen(end)
 	case end.outcome == OutcomeDone: // The account's own event reports it.
 		r.Held.Step, r.Held.Reason = stepDone, ""

@@ -102,12 +102,14 @@ type Connect struct {
 
 // New returns a Connect. It starts nothing.
 func New(c Config) *Connect {
-	return &Connect{
+	made := &Connect{
 		kv: c.KV, sealer: c.Sealer, integrations: c.Integrations, authority: c.Authority, accounts: c.Accounts, provider: c.Provider,
 		public: strings.TrimSuffix(c.PublicURL, "/"), insecure: insecure(c.PublicURL), log: c.Logger, maxLinks: cmp.Or(c.MaxLinks, MaxLinks), checkImport: c.CheckImport,
 		intake: c.Intake, installs: c.Installs, require: c.Require,
 		links: records.Table[record]{KV: c.KV, Prefix: prefix, NotFound: ErrNoLink, Clock: clock.New(), Index: index.New(c.KV, prefix, entryOf)},
 	}
+	made.links.BeforeRemoval = made.abandonHeld
+	return made
 }
 
 // insecure says why links below a URL are not safe; empty: they are. Over plain HTTP,

@@ -177,7 +177,7 @@ func (c *Connect) heldGrant(ctx context.Context, name string, r *record) (intake
 		return intake.Grant{}, err
 	}
 	h := r.Held
-	g := intake.Grant{Import: r.redirected(in), WaitsIn: name, ReceivedAt: cmp.Or(h.ReceivedAt, r.UsedAt), Loan: h.Loan}
+	g := intake.Grant{Import: r.redirected(in), WaitsIn: name, OutcomeID: h.outcomeID(name), ReceivedAt: cmp.Or(h.ReceivedAt, r.UsedAt), Loan: h.Loan}
 	if copied := h.Copy; copied != nil && copied.Account != "" {
 		g.Loan = &intake.Loan{Tenant: r.Tenant, Account: copied.Account}
 	} else if copied != nil {
@@ -215,6 +215,11 @@ func (c *Connect) HasWaiting(groups []string, matches func(*intake.Waiting) bool
 			return false
 		}
 		isInAccount := r.Held.Loan != nil || r.Held.Copy != nil && r.Held.Copy.Account != ""
-		return r.Held.Step != stepFailed && !isInAccount && matches(r.waiting(name))
+		w := r.waiting(name)
+		w.OpenVariables = func(ctx context.Context) (map[string]string, error) {
+			in, err := c.openHeld(ctx, name, r)
+			return in.Variables, err
+		}
+		return r.Held.Step != stepFailed && !isInAccount && matches(w)
 	})
 }

@@ -28,6 +28,7 @@ import (
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/oauth"
 	"github.com/grantd/grantd/internal/profile"
+	"github.com/grantd/grantd/internal/registry/accountless"
 	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/internal/registry/keysets"
 	"github.com/grantd/grantd/internal/registry/registrytest"
@@ -398,7 +399,10 @@ func (r *rig) nodeOf(s records.Sealer) *Connect {
 		r.accounts.vault = profile.NewVault(s, hashKey{}, r)
 	}
 	log := slog.New(slog.DiscardHandler)
-	admits := intake.New(intake.Config{KV: r.kv, Accounts: r.accounts, Profiles: r.accounts.vault, Integrations: r, Revocations: r.Revocations, Logger: log})
+	admits := intake.New(intake.Config{
+		KV: r.kv, Accounts: r.accounts, Profiles: r.accounts.vault, Integrations: r, Revocations: r.Revocations, Logger: log,
+		Outcomes: accountless.Store{KV: r.kv},
+	})
 	c := New(Config{
 		KV: r.kv, Sealer: s, Integrations: r, Authority: r, Accounts: r.accounts, Intake: admits, Provider: r.protocol, PublicURL: public, Logger: log, MaxLinks: 40_000,
 	})

@@ -93,8 +93,13 @@ func (c *Connect) discardErased(ctx context.Context, name string, r *record) err
 	request := c.request(name, r)
 	request.Refusal = &intake.Ended{Err: ErrEnded}
 	admitted, err := c.admitHeld(ctx, name, r, request)
-	if errors.Is(err, ErrEnded) || errors.Is(err, model.ErrSealed) { // A restore may have destroyed the key.
+	switch {
+	case errors.Is(err, model.ErrSealed): // A restore may have destroyed the key.
+		return c.abandonHeld(ctx, name, r)
+	case !errors.Is(err, ErrEnded):
+		return err
+	case admitted.DiscardErr != nil:
 		return admitted.DiscardErr
 	}
-	return err
+	return c.intake.AbandonUnsettled(ctx, c.describeHeld(ctx, name, r), admitted)
 }

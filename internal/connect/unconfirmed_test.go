@@ -21,7 +21,7 @@ func TestAGrantIsUnconfirmedUntilItsLinkHasEnded(t *testing.T) {
 				}
 				want := func(want bool, integration string, grantID []byte) {
 					t.Helper()
-					if got, err := r.intake.IsAwaited(model.WaitingGrantQuery{IDs: [][]byte{grantID}, UnidentifiedOf: integration}); got != want || err != nil {
+					if got, err := r.intake.IsAwaited(t.Context(), model.WaitingGrantQuery{IDs: [][]byte{grantID}, UnidentifiedOf: integration}); got != want || err != nil {
 						t.Errorf("of %s: %v, %v", integration, got, err)
 					}
 				}

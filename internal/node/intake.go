@@ -15,7 +15,7 @@ func (core *Core) newIntake(c CoreConfig) *intake.Service {
 		KV: linkKV{core.Member.WriteThrough(), core.host.KV()}, Accounts: connectAccounts{core}, Profiles: core.Registry.Profiles,
 		Integrations: core.Registry.Integrations, Revocations: core.Registry.Jobs.Revocations, Require: core.Member.Gate().Require, Logger: core.log,
 		Identify:  func(ctx context.Context, g intake.Grant) error { return core.installReceiver.KeepUnidentified(ctx, g) },
-		TestGrant: core.testGrant,
+		TestGrant: core.testGrant, Outcomes: core.Registry.Accountless,
 	}
 	if c.AdjustIntake != nil {
 		c.AdjustIntake(&cfg)
@@ -80,7 +80,7 @@ func (c connectAccounts) Edit(ctx context.Context, ref model.Ref, e model.Edit) 
 // Discard implements intake.Accounts.
 func (c connectAccounts) Discard(ctx context.Context, in model.Import) error {
 	if in.Refused != "" && !c.core.canRememberGrants() { // An earlier version would revoke the grant at once.
-		return nil
+		return intake.ErrCannotDiscard
 	}
 	return c.core.Accounts().Discard(ctx, in)
 }

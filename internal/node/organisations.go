@@ -37,5 +37,5 @@ func (o actorOrganisations) HasUnconfirmedGrant(ctx context.Context, q model.Wai
 	if err := o.core.Member.CatchUp(ctx); err != nil {
 		return false, err
 	}
-	return o.core.intake.IsAwaited(q)
+	return o.core.intake.IsAwaited(ctx, q)
 }

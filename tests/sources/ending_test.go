@@ -31,7 +31,7 @@ var rowsOfKinds = map[string]string{
 	"Events and deliveries":                        "tagEvent tagWebhook",
 	"Names of tenants and tools":                   "tenant/ tool-name/",
 	"Sealing keys":                                 "keyset/",
-	"Revocations, deletions, reports and receipts": "revocation/ deletion/ user-deletion/ deleted-user/ Revocation Deletion UserDeletion",
+	"Revocations, deletions, reports and receipts": "accountless/ revocation/ deletion/ user-deletion/ deleted-user/ Revocation Deletion UserDeletion",
 	"Audit log":                                    "tagAudit purposeRecord purposeExport",
 	"Backups":                                      "signedAs backups/ chunks/ locks/ marks/",
 	"Declarations for `grantd apply`":              "managed/ withdrawn/",

@@ -16,7 +16,7 @@ var (
 
 // store admits the grant. revokedAt is the time of the last mass revocation that was known before the exchange.
 func (l *Leader) store(ctx context.Context, p *plan, grant intake.Grant, revokedAt time.Time) (model.Exchanged, error) {
-	admitted, err := l.cfg.Intake.Admit(ctx, grant, intake.Request{CheckOpen: func() error { return l.checkNotEnded(p, revokedAt) }})
+	admitted, err := l.cfg.Intake.AdmitOnce(ctx, grant, intake.Request{CheckOpen: func() error { return l.checkNotEnded(p, revokedAt) }})
 	switch {
 	case err == nil && p.exists:
 		return model.Exchanged{Account: admitted.Account, Result: model.ExchangeReconnected}, nil

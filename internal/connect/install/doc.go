@@ -7,7 +7,8 @@
 //   - A stored grant belongs to an install that expires, or to the one link that has taken the install.
 //   - An install is bound to a cookie of the installing browser, of which only a hash is stored.
 //   - The callback address is public. A request without a code stores nothing, and codes are limited in rate and number.
-//   - The grant of an expired install is revoked only if that uninstalls nothing and harms no account.
+//   - The grant of an expired install is revoked only if that uninstalls nothing and harms no account. Otherwise
+//     it is recorded as possibly valid (dropped.go).
 //
 // Where to look: receive.go judges a request to the callback address, with the help of signature.go and state.go, and
 // limits.go admits its code. exchange.go exchanges the code and stores the grant. record.go has the stored form and its

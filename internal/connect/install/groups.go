@@ -16,6 +16,9 @@ const groupUnclaimed = "unclaimed"
 // groupOfExternal has those of them that belong to one external account.
 func groupOfExternal(external []byte) string { return "external " + string(external) }
 
+// groupWithTokens has the records of an integration that hold tokens. The empty name stands for all integrations.
+func groupWithTokens(integration string) string { return "with tokens " + integration }
+
 // entryOf indexes an install or a visit. One that is about an account is in the group of that account's tenant.
 func entryOf(id string, value []byte) (e index.Entry) {
 	var r record
@@ -24,6 +27,9 @@ func entryOf(id string, value []byte) (e index.Entry) {
 	}
 	if ref, ok := r.account(); ok {
 		e.Groups = append(e.Groups, index.Tenant(ref.Tenant))
+	}
+	if len(r.Tokens) > 0 {
+		e.Groups = append(e.Groups, groupWithTokens(""), groupWithTokens(r.Integration))
 	}
 	if r.isUnclaimed() {
 		e.Groups = append(e.Groups, groupOfExternal(r.External))

@@ -104,6 +104,9 @@ func (rc *Receiver) finishIdentifying(ctx context.Context, id string, r *record,
 		return err
 	}
 	if r.Target != "" || admitted.Loan != nil {
+		if err := rc.cfg.Intake.AbandonUnsettled(ctx, grant, admitted); err != nil {
+			return err
+		}
 		return rc.store.erase(ctx, id)
 	}
 	_, err = rc.store.change(ctx, id, func(r *record) (bool, error) { // It ends like any other install.

@@ -135,10 +135,10 @@ func TestWhatEndsAnInstall(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if held, err := n.receiver.cfg.Intake.IsAwaited(model.WaitingGrantQuery{IDs: [][]byte{r.GrantID}, UnidentifiedOf: "market"}); err != nil || held == c.ends {
+				if held, err := n.receiver.cfg.Intake.IsAwaited(t.Context(), model.WaitingGrantQuery{IDs: [][]byte{r.GrantID}, UnidentifiedOf: "market"}); err != nil || held == c.ends {
 					t.Errorf("the grant is held: %v (%v)", held, err)
 				}
-				if held, _ := n.receiver.cfg.Intake.IsAwaited(model.WaitingGrantQuery{IDs: [][]byte{[]byte("another")}, UnidentifiedOf: "another"}); held {
+				if held, _ := n.receiver.cfg.Intake.IsAwaited(t.Context(), model.WaitingGrantQuery{IDs: [][]byte{[]byte("another")}, UnidentifiedOf: "another"}); held {
 					t.Error("another grant is held")
 				}
 				if err := n.receiver.store.Take(t.Context(), id, "link", true); errors.Is(err, connect.ErrNoInstall) != c.ends {

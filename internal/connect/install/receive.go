@@ -69,7 +69,11 @@ type Receiver struct {
 func NewReceiver(c Config) *Receiver {
 	c.PublicURL = strings.TrimSuffix(c.PublicURL, "/")
 	c.MaxUnclaimed = cmp.Or(c.MaxUnclaimed, MaxUnclaimed)
-	return &Receiver{cfg: c, store: c.Store, limits: newLimits()}
+	rc := &Receiver{cfg: c, store: c.Store, limits: newLimits()}
+	rc.store.records.BeforeRemoval = func(ctx context.Context, id string, r *record) error {
+		return rc.abandon(ctx, id, r, intake.ReasonNotKept)
+	}
+	return rc
 }
 
 // Request is a browser's request to the callback address of an integration.

@@ -19,6 +19,7 @@ import (
 	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/internal/profile"
 	"github.com/grantd/grantd/internal/registry/access"
+	"github.com/grantd/grantd/internal/registry/accountless"
 	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/internal/registry/keysets"
 	"github.com/grantd/grantd/internal/registry/registrytest"
@@ -80,7 +81,10 @@ type node struct {
 func (w *world) node(effects, maxUnclaimed int) *node {
 	n, log := &node{world: w, effectsLeft: effects}, slog.New(slog.DiscardHandler)
 	store := NewStore(StoreConfig{KV: n, Sealer: w.sealer, Integrations: w, Revocations: w.Revocations})
-	admits := intake.New(intake.Config{KV: n, Accounts: nodeAccounts{node: n}, Profiles: w.vault, Integrations: w, Revocations: w.Revocations, Logger: log})
+	admits := intake.New(intake.Config{
+		KV: n, Accounts: nodeAccounts{node: n}, Profiles: w.vault, Integrations: w, Revocations: w.Revocations, Logger: log,
+		Outcomes: accountless.Store{KV: outcomesKV{&w.kv, n}},
+	})
 	n.links = connect.New(connect.Config{
 		KV: n, Sealer: w.sealer, Integrations: w, Authority: w, Accounts: nodeAccounts{node: n}, Intake: admits, Installs: store,
 		PublicURL: "https://grants.test", Logger: log,
@@ -139,6 +143,16 @@ func (n *node) DeleteAll(ctx context.Context, revisions map[string]uint64) error
 		}
 		return err
 	})
+}
+
+// outcomesKV makes the write of an outcome an effect of the node.
+type outcomesKV struct {
+	*registrytest.KV
+	node *node
+}
+
+func (kv outcomesKV) Put(ctx context.Context, key string, expect uint64, value []byte) (uint64, error) {
+	return kv.node.Put(ctx, key, expect, value)
 }
 
 func (n *node) Exchange(_ context.Context, a model.AuthorizationResponse) (model.Grant, error) {

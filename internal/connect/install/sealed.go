@@ -120,7 +120,7 @@ func (s *Store) unseal(ctx context.Context, id string, r *record) (stored, error
 	}
 	takenBy, _ := model.ParseRef(r.TakenBy) // Without one, it is the zero Ref.
 	install := connect.Install{
-		Integration: r.Integration, Variables: d.Variables, Grant: g, SentAt: r.SentAt, ReceivedAt: d.ReceivedAt, ReturnURL: d.ReturnURL,
+		ID: id, Integration: r.Integration, Variables: d.Variables, Grant: g, SentAt: r.SentAt, ReceivedAt: d.ReceivedAt, ReturnURL: d.ReturnURL,
 		Spent: len(r.Tokens) == 0, TakenBy: takenBy,
 	}
 	return stored{Install: install, user: d.User, isCopy: d.IsCopy}, nil

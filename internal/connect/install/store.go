@@ -66,8 +66,11 @@ var errPlacing = &model.Unavailable{Err: model.ErrOverloaded, Reason: "the insta
 func (s *Store) hasEnded(r *record, revocations jobs.Revocations) bool {
 	in, exists := s.cfg.Integrations.Integration(r.Integration)
 	hasIntegration := exists && !in.CreatedAt.After(r.CreatedAt)
-	isRevoked := revocations.Last(model.Ref{}, r.Integration).After(r.LastRevocation)
-	return !time.Now().Before(r.ExpiresAt) || !hasIntegration || isRevoked
+	return !time.Now().Before(r.ExpiresAt) || !hasIntegration || r.isRevoked(revocations)
+}
+
+func (r *record) isRevoked(revocations jobs.Revocations) bool {
+	return revocations.Last(model.Ref{}, r.Integration).After(r.LastRevocation)
 }
 
 // checkClaimable returns why an install cannot be claimed, or nil.
@@ -212,7 +215,13 @@ func (s *Store) HasWaiting(groups []string, matches func(*intake.Waiting) bool) 
 		return false, err
 	}
 	return s.records.Any(groups, func(id string, r *record) bool {
-		return s.isClaimable(r, revocations) && len(r.Tokens) > 0 && matches(r.waiting(id))
+		w := r.waiting(id)
+		w.OpenVariables = func(ctx context.Context) (map[string]string, error) {
+			var d details
+			err := s.openJSON(ctx, labelOf(id, model.FieldInstall), r.Details, &d)
+			return d.Variables, err
+		}
+		return s.isClaimable(r, revocations) && len(r.Tokens) > 0 && matches(w)
 	})
 }
 

@@ -6,15 +6,13 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/accountless"
 	"github.com/grantd/grantd/internal/registry/index"
 	"github.com/grantd/grantd/internal/registry/jobs"
 )
-
-// UnclaimedTenant is the tenant under which the revocations of unclaimed installs wait. A revocation needs a tenant,
-// whose key seals its tokens. No valid name is reserved, so a random suffix keeps it apart from an application's tenants.
-const UnclaimedTenant = "grantd-unclaimed-7c41e9b05d2a"
 
 // Sweep expires installs, finishes what a failed node has left, and removes old records, as long as leads reports
 // that this node has to. It returns when ctx ends.
@@ -98,7 +96,7 @@ func (rc *Receiver) dispose(ctx context.Context, id string, _ *record) error {
 	if err != nil || r.Step != stepExpired {
 		return err
 	}
-	if err := rc.revoke(ctx, id, r); err != nil {
+	if err := rc.discard(ctx, id, r); err != nil {
 		return err
 	}
 	return rc.store.erase(ctx, id)
@@ -133,7 +131,7 @@ func (rc *Receiver) Erase(ctx context.Context, tenants []string) error {
 	for id, ref := range about {
 		_, failed := rc.cfg.Accounts.Account(ctx, ref)
 		if errors.Is(failed, model.ErrNotFound) {
-			failed = rc.store.eraseAccount(ctx, id)
+			failed = rc.eraseAccount(ctx, id)
 		}
 		if !errors.Is(failed, connect.ErrNoInstall) {
 			err = errors.Join(err, failed)
@@ -142,10 +140,18 @@ func (rc *Receiver) Erase(ctx context.Context, tenants []string) error {
 	return err
 }
 
-// eraseAccount removes what a record says about a deleted account.
-func (s *Store) eraseAccount(ctx context.Context, id string) error {
+// eraseAccount removes what a record says about a deleted account. A grant counts for that account's tenant first.
+func (rc *Receiver) eraseAccount(ctx context.Context, id string) error {
+	s := rc.store
+	found, _, err := s.records.Load(id)
+	if err != nil {
+		return err
+	}
+	if err := rc.abandon(ctx, id, found, intake.ReasonUnidentified); err != nil {
+		return err
+	}
 	var isUnidentified bool
-	_, err := s.change(ctx, id, func(r *record) (bool, error) {
+	_, err = s.change(ctx, id, func(r *record) (bool, error) {
 		if isUnidentified = r.Step == stepIdentifying; !isUnidentified {
 			return false, nil
 		}
@@ -154,29 +160,11 @@ func (s *Store) eraseAccount(ctx context.Context, id string) error {
 			return false, err
 		}
 		// Without any target, the grant would count as an install, which may widen an account's scopes.
-		r.Target, install.user = model.Ref{Tenant: UnclaimedTenant, ID: id}.String(), ""
+		r.Target, install.user = model.Ref{Tenant: accountless.UnclaimedTenant, ID: id}.String(), ""
 		return true, s.seal(ctx, id, r, &install)
 	})
 	if isUnidentified && !errors.Is(err, model.ErrSealed) {
 		return err
 	}
 	return s.erase(ctx, id)
-}
-
-// revoke hands the grant of an expired install over to be revoked, if that is known to do no harm (I9). The revocation
-// itself spares a grant that an account holds, which it can tell only by the grant's id.
-func (rc *Receiver) revoke(ctx context.Context, id string, r *record) error {
-	in, exists := rc.store.cfg.Integrations.Integration(r.Integration)
-	isHarmless := exists && !in.CreatedAt.After(r.CreatedAt) && in.Entry.MarketplaceRevokesUnclaimed
-	if !isHarmless || len(r.Tokens) == 0 || len(r.GrantID) == 0 {
-		return nil
-	}
-	install, err := rc.store.unseal(ctx, id, r)
-	if err != nil {
-		return err
-	}
-	grant := install.GrantFor(model.Import{Ref: model.Ref{Tenant: UnclaimedTenant, ID: id}})
-	grant.WaitsIn = id
-	_, err = rc.cfg.Intake.Revoke(ctx, grant) // If another waiting grant is the same, its end revokes it.
-	return err
 }

@@ -131,12 +131,16 @@ func (a *admission) carryOut(ctx context.Context, d Decision) (result Result, er
 	case Repair:
 		err = a.repair(ctx)
 	case Identify:
-		a.identify(ctx, a.grant)
+		if isKept := a.identify(ctx, a.grant); !isKept {
+			result.DiscardErr = a.Abandon(ctx, a.grant, ReasonUnidentified)
+			result.IsUnsettled = result.DiscardErr != nil
+		}
 	case Discard:
 		var isDone bool
 		isDone, result.DiscardErr = a.discard(ctx, d.Refusal)
 		result.IsUnsettled = !isDone
 	case Leave:
+		err = a.abandonSuperseded(ctx, d)
 	}
 	switch {
 	case err != nil:

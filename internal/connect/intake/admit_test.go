@@ -65,6 +65,13 @@ func (c *cluster) HasWaiting(groups []string, matches func(*Waiting) bool) (bool
 	return slices.ContainsFunc(c.waiting, func(w Waiting) bool { return slices.ContainsFunc(w.Groups(), isWanted) && matches(&w) }), nil
 }
 
+func (*cluster) EachDropped(context.Context, model.RevocationQuery, func(Grant)) error { return nil }
+
+func (c *cluster) Record(_ context.Context, g model.AccountlessGrant) error {
+	c.calls = append(c.calls, "record "+string(g.Outcome)+" "+g.Reason)
+	return nil
+}
+
 // noUninstalls is a store without records.
 type noUninstalls struct {
 	records.KV
@@ -81,7 +88,7 @@ func (noUninstalls) Fingerprint(context.Context, model.Profile, ...string) ([]by
 func newAdmission() (*admission, *cluster) {
 	c := &cluster{}
 	s := New(Config{
-		KV: noUninstalls{}, Profiles: noUninstalls{}, Accounts: c, Integrations: c, Logger: slog.New(slog.DiscardHandler),
+		KV: noUninstalls{}, Profiles: noUninstalls{}, Accounts: c, Outcomes: c, Integrations: c, Logger: slog.New(slog.DiscardHandler),
 		Revocations: func() (jobs.Revocations, error) { return c.revocations, nil },
 	})
 	s.Include(c)

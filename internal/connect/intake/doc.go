@@ -8,9 +8,11 @@
 //   - If a consent invalidates the tokens of an account, the account gets the new ones, or an event that says why (I13).
 //   - No two accounts get the same refresh token (I3), and no disconnected account comes back by a repair (I12).
 //   - A grant is not revoked while an account or a waiting grant may depend on it (I9).
+//   - A stored grant that no account gets goes to the revoker, or has a recorded outcome, before its tokens are erased (I12).
 //
 // Where to look: decide.go has the rules, as one pure function. situation.go gathers its input, with the target's
 // opinion in target.go, the search in find.go and the comparison in compare.go. admit.go carries the decision out, and notify.go tells the accounts that
 // have lost their tokens. transfer.go refuses transfers early. lock.go orders the consents of one external account, and waiting.go has what all waiting
-// grants share. uninstall.go remembers uninstall notices for them. ../DESIGN.md has the reasons.
+// grants share. uninstall.go remembers uninstall notices for them. dropped.go accounts for the grants that no account gets.
+// ../DESIGN.md has the reasons.
 package intake

@@ -20,6 +20,8 @@ type Grant struct {
 
 	// WaitsIn is the ID of the [Waiting] grant; empty: the grant has just arrived.
 	WaitsIn string
+	// OutcomeID is unique to a stored grant, so that its outcome counts once if it is recorded again.
+	OutcomeID string
 	// Loan is set if a repair has given the tokens to an account.
 	Loan *Loan
 	// IsCopy is set if an install or a link has the same tokens, and decides about them itself.

@@ -110,13 +110,15 @@ func (s *Service) check(ctx context.Context, ref model.Ref) {
 	}
 }
 
-func (s *Service) identify(ctx context.Context, g Grant) {
+func (s *Service) identify(ctx context.Context, g Grant) (isKept bool) {
 	if s.cfg.Identify == nil {
-		return
+		return false
 	}
-	if err := s.cfg.Identify(ctx, g); err != nil {
+	err := s.cfg.Identify(ctx, g)
+	if err != nil {
 		s.cfg.Logger.Warn("a grant whose holder is not known could not be kept; an account may have lost its tokens to it", "integration", g.Integration, "err", err)
 	}
+	return err == nil
 }
 
 // NoteLostAnswer has the accounts checked whose tokens an exchange without an answer may have invalidated: those of

@@ -2,6 +2,7 @@ package intake
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 
 	"github.com/grantd/grantd/internal/connect/records"
@@ -21,11 +22,20 @@ type Accounts interface {
 	Import(ctx context.Context, in model.Import) (a model.AccountView, created bool, err error)
 	ImportNewer(ctx context.Context, in model.Import, trial bool) (model.Imported, error)
 	Edit(ctx context.Context, ref model.Ref, e model.Edit) (model.AccountView, error)
+	// Discard may also return [ErrCannotDiscard].
 	Discard(ctx context.Context, in model.Import) error
 	Disconnect(ctx context.Context, ref model.Ref, revoke model.Revoke) (model.AccountView, error)
 	DisconnectForTransfer(ctx context.Context, ref model.Ref, generation uint64) (model.AccountView, error)
 	CheckGrant(ctx context.Context, ref model.Ref) (model.NoticeResult, error)
 	NoteReplaced(ctx context.Context, ref model.Ref, consent model.LaterConsent) error
+}
+
+// ErrCannotDiscard means that a node of an earlier version would revoke a grant that has to be spared.
+var ErrCannotDiscard = errors.New("a refused grant cannot be kept during the upgrade")
+
+// Outcomes stores the outcomes of abandoned grants. An accountless.Store is one.
+type Outcomes interface {
+	Record(ctx context.Context, g model.AccountlessGrant) error
 }
 
 // Profiles opens and finds the profiles of accounts. A profile.Vault is one.
@@ -45,6 +55,7 @@ type Integrations interface {
 type Config struct {
 	KV           records.KV
 	Accounts     Accounts
+	Outcomes     Outcomes
 	Profiles     Profiles
 	Integrations Integrations
 	// Revocations returns the times of the mass revocations.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/grantd/grantd/internal/catalog/hosts"
 	"github.com/grantd/grantd/internal/catalog/revocationrules"
 	"github.com/grantd/grantd/internal/model"
 )
@@ -23,6 +24,8 @@ type Waiting struct {
 	// Target and User say for whom a link holds the grant.
 	Target model.Ref
 	User   string
+	// OpenVariables returns the grant's variables, which are sealed with it.
+	OpenVariables func(context.Context) (map[string]string, error)
 }
 
 // Groups returns the groups under which a place must index the grant. They depend on neither ID nor IsIdentifiable.
@@ -48,6 +51,8 @@ func groupOfTarget(tenant, integration string) string {
 type Place interface {
 	// HasWaiting reports whether a grant in one of some groups matches. It reads this node's copy of the store.
 	HasWaiting(groups []string, matches func(*Waiting) bool) (bool, error)
+	// EachDropped calls fn for the place's part of [Service.Dropped]. It may include grants that the query does not select.
+	EachDropped(ctx context.Context, q model.RevocationQuery, fn func(Grant)) error
 }
 
 // Include adds a place, before the first call of any other method. A place must come before those to which it
@@ -64,20 +69,30 @@ func (s *Service) anyWaiting(groups []string, matches func(*Waiting) bool) (bool
 }
 
 // IsAwaited reports whether a waiting grant matches a query.
-func (s *Service) IsAwaited(q model.WaitingGrantQuery) (bool, error) {
+func (s *Service) IsAwaited(ctx context.Context, q model.WaitingGrantQuery) (bool, error) {
 	groups := []string{groupOfIntegration(q.AllOf), groupOfUnidentified(q.UnidentifiedOf)}
 	for _, id := range q.IDs {
 		groups = append(groups, groupOfGrant(id))
 	}
 	return s.anyWaiting(groups, func(w *Waiting) bool {
-		if w.Integration == q.AllOf {
+		if len(w.GrantID) > 0 && slices.ContainsFunc(q.IDs, func(id []byte) bool { return bytes.Equal(id, w.GrantID) }) {
 			return true
 		}
-		if len(w.GrantID) == 0 {
-			return w.Integration == q.UnidentifiedOf && (w.IsIdentifiable || !q.OnlyIdentifiable)
-		}
-		return slices.ContainsFunc(q.IDs, func(id []byte) bool { return bytes.Equal(id, w.GrantID) })
+		isUnidentified := len(w.GrantID) == 0 && (w.IsIdentifiable || !q.OnlyIdentifiable)
+		isSelected := w.Integration == q.AllOf || w.Integration == q.UnidentifiedOf && isUnidentified
+		return isSelected && s.mayBeAtServer(ctx, w, q.Variables)
 	})
+}
+
+// mayBeAtServer is false only if a waiting grant is known to be of another server than some variables name.
+func (s *Service) mayBeAtServer(ctx context.Context, w *Waiting, variables map[string]string) bool {
+	entry := &s.integration(w.Integration).Entry
+	server := hosts.GrantServer(entry, variables)
+	if len(variables) == 0 || server == "" {
+		return true
+	}
+	own, err := w.OpenVariables(ctx)
+	return err != nil || hosts.MayBeSameServer(server, hosts.GrantServer(entry, own))
 }
 
 // mayBeSame reports whether revoking a grant could invalidate a waiting one. If the provider does not name its users,
@@ -93,15 +108,18 @@ func (g *Grant) mayBeSame(w *Waiting) bool {
 	return isOfTenant && (g.Ref == w.Target || g.User != "" && g.User == w.User)
 }
 
-// Revoke hands a grant that nobody gets over to be revoked, which spares a grant that an account holds. It returns
-// false and does nothing if a waiting grant may be the same: a person who has consented twice and confirms the second
+// Revoke hands a grant that nobody gets over to be revoked, which spares a grant that an account holds. It abandons
+// the grant if a waiting grant may be the same: a person who has consented twice and confirms the second
 // consent must not lose it.
-func (s *Service) Revoke(ctx context.Context, g Grant) (isHandedOver bool, err error) {
-	return s.revokeUnlessAwaited(ctx, g, g.mayBeSame)
+func (s *Service) Revoke(ctx context.Context, g Grant) error {
+	if isHandedOver, err := s.revokeUnlessAwaited(ctx, g, g.mayBeSame); isHandedOver || err != nil {
+		return err
+	}
+	return s.Abandon(ctx, g, model.ReasonGrantShared)
 }
 
-// revokeRefused is like [Service.Revoke] for the grant of a request. An install can wait for days, so it does not
-// delay a revocation that cannot reach its tokens.
+// revokeRefused hands the grant of a request over, unless a waiting grant may be the same. An install can wait for days,
+// so it does not delay a revocation that cannot reach its tokens.
 func (a *admission) revokeRefused(ctx context.Context, g Grant) (isHandedOver bool, err error) {
 	revokesOnlyOwn := revocationrules.Of(&a.integration.Entry).RevokesSingleTokens() && !model.RefreshTokenOf(g.Credential).IsZero()
 	return a.revokeUnlessAwaited(ctx, g, func(w *Waiting) bool {
@@ -116,7 +134,7 @@ func (s *Service) revokeUnlessAwaited(ctx context.Context, g Grant, mayBeHarmed 
 	if isAwaited, err := s.anyWaiting(mayBeSame, mayBeHarmed); isAwaited || err != nil {
 		return false, err
 	}
-	err = s.cfg.Accounts.Discard(ctx, g.Import)
+	err = s.handOver(ctx, g)
 	return err == nil, err
 }
 
@@ -137,7 +155,7 @@ func (a *admission) discard(ctx context.Context, refusal error) (isDone bool, er
 		g.Ref, g.Refused = a.duplicate.Ref, model.RefusedDuplicate
 		fallthrough
 	case g.Refused != "":
-		err = a.cfg.Accounts.Discard(ctx, g.Import)
+		err = a.handOver(ctx, g)
 		isDone = err == nil
 	default:
 		if a.request.Reconnects && g.User == "" { // The account may hold the same grant, even if it belongs to a user by now.

@@ -81,8 +81,9 @@ func (t *Table[R]) RemoveExpired(ctx context.Context, now time.Time) (int, error
 	if err != nil && !errors.Is(err, errFull) {
 		return 0, err
 	}
+	notPrepared := t.prepareRemoval(ctx, expired)
 	if len(expired) == 0 {
-		return 0, nil
+		return 0, notPrepared
 	}
 	ctx, cancel := context.WithTimeout(ctx, removeTimeout)
 	defer cancel()
@@ -92,5 +93,26 @@ func (t *Table[R]) RemoveExpired(ctx context.Context, now time.Time) (int, error
 	case err != nil:
 		return 0, err
 	}
-	return len(expired), nil
+	return len(expired), notPrepared
+}
+
+// prepareRemoval calls BeforeRemoval, and takes the records for which it fails out of expired.
+func (t *Table[R]) prepareRemoval(ctx context.Context, expired map[string]uint64) (failed error) {
+	if t.BeforeRemoval == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, settleTimeout)
+	defer cancel()
+	prepare := t.decoding(func(name string, r *R) error { return t.BeforeRemoval(ctx, name, r) })
+	for key, expiredRev := range expired {
+		value, rev, err := t.KV.Get(key)
+		if err == nil && rev == expiredRev {
+			err = prepare(key, value, rev)
+		}
+		if err != nil && !errors.Is(err, model.ErrNotFound) {
+			delete(expired, key)
+			failed = err
+		}
+	}
+	return failed
 }

@@ -33,6 +33,9 @@ var kindsOfObjects = []struct {
 		asOperator(newSession)(n, tenant)
 		n.Must(n.Core("n1").Registry.SignOuts.Add(n.T.Context(), model.NewSecret(tenant), time.Now().Add(time.Hour)))
 	}},
+	{"outcomes of grants without an account", func(n *neighbourhood, tenant string) {
+		n.Must(n.Core("n1").Registry.Accountless.Record(n.T.Context(), model.AccountlessGrant{Ref: model.Ref{Tenant: tenant}}))
+	}},
 	{"installs", stored("install/in_", `{"integration": "demo", "step": "waiting", "tokens": "AA==", "grant_id": %q, "created_at": %q, "expires_at": %[3]q, "keep_until": %[3]q}`)},
 	{"exchanged codes", stored("exchange/", `{"id": %q, "at": %q, "node": %q}`)},
 	{"uninstall notices", stored("link/claim.", `{"uninstalled": [[%q]], "uninstalled_at": %q, "keep_until": %q}`)},

@@ -19,6 +19,7 @@ import (
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/profile"
 	"github.com/grantd/grantd/internal/registry"
+	"github.com/grantd/grantd/internal/registry/accountless"
 	"github.com/grantd/grantd/internal/registry/apikeys"
 	"github.com/grantd/grantd/internal/registry/grantkey"
 	"github.com/grantd/grantd/internal/registry/installation"
@@ -59,6 +60,7 @@ type Set struct {
 	KeyUses      *apikeys.Uses
 	Webhooks     *webhooks.Store
 	Jobs         *jobs.Store
+	Accountless  accountless.Store
 	Tenants      *tenants.Store
 	ToolNames    *toolnames.Store
 	Keysets      keysets.Store
@@ -78,6 +80,7 @@ type Set struct {
 // Open reads all entries and begins to follow changes. Close the set before the KV.
 func Open(c Config) (*Set, error) {
 	s := &Set{
+		Accountless:  accountless.Store{KV: c.KV},
 		Tenants:      tenants.New(c.KV),
 		ToolNames:    toolnames.New(c.KV),
 		Keysets:      keysets.Store{KV: c.KV},
@@ -140,7 +143,7 @@ func (s *Set) Reseal(ctx context.Context, pace *rate.Limiter) (left int, err err
 // sweepEvery is the time between two rounds of [Set.Sweep].
 const sweepEvery = time.Hour
 
-// Sweep removes deleted integrations and sign-outs when they are no longer needed, and the withdrawals beyond their bound,
+// Sweep removes deleted integrations, sign-outs and outcomes when they are no longer needed, and the withdrawals beyond their bound,
 // as long as leads reports that this node has to do it. It returns when ctx ends.
 //
 // Revocations wait while a cluster is down or quiet, and then need the client's secret. So leads must
@@ -163,6 +166,9 @@ func (s *Set) Sweep(ctx context.Context, leads func() bool) {
 		}
 		if err := s.SignOuts.Sweep(ctx, time.Now()); err != nil && ctx.Err() == nil {
 			s.log.Warn("the records of expired dashboard sessions could not be removed; the next try follows", "err", err)
+		}
+		if err := s.Accountless.Sweep(ctx, s.Jobs.DeletedAt); err != nil && ctx.Err() == nil {
+			s.log.Warn("the outcomes of deleted tenants' grants could not be removed; the next try follows", "err", err)
 		}
 		if err := withdrawn.New(s.cache.KV()).Trim(ctx, s.maxWithdrawn); err != nil && ctx.Err() == nil {
 			s.log.Warn("old hashes of withdrawn secrets could not be removed; the next try follows", "err", err)
