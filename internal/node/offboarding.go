@@ -24,8 +24,9 @@ func (core *Core) startOffboarding(ctx context.Context, c CoreConfig) {
 			Tenants:      core.Registry.Tenants,
 			ToolNames:    core.Registry.ToolNames,
 			Keysets:      core.Registry.Keysets,
+			Accountless:  core.Registry.Accountless,
 		},
-		Keys: tenantKeys{core}, Copies: copies{core}, IsExchanging: core.isExchanging,
+		Keys: tenantKeys{core}, Copies: copies{core}, Discards: discards{core}, IsExchanging: core.isExchanging,
 		DeleteLinks: core.Connect.DeleteLinks, Leads: core.Member.LeadsMeta, Logger: c.Logger,
 	})
 	core.Member.KV().OnChange(func(keys []string) {
@@ -43,6 +44,32 @@ func (core *Core) isExchanging(ctx context.Context, tenant, user string) (bool, 
 		return false, err
 	}
 	return core.ledger.IsExchanging(tenant, user)
+}
+
+// discards implements offboarding.Discards.
+type discards struct{ core *Core }
+
+// Discard implements offboarding.Discards. Links come first, because a grant that waits in one spares an install's.
+func (d discards) Discard(ctx context.Context, q model.RevocationQuery) (more bool, err error) {
+	linksErr := d.core.Connect.DiscardDropped(ctx, q)
+	more, err = d.core.installReceiver.DiscardDropped(ctx, q)
+	return more, errors.Join(linksErr, err)
+}
+
+// Unfinished implements offboarding.Discards.
+func (d discards) Unfinished(ctx context.Context, q model.RevocationQuery) ([]model.AccountlessGrant, error) {
+	if err := d.core.Member.CatchUp(ctx); err != nil {
+		return nil, err
+	}
+	dropped, err := d.core.intake.Dropped(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	pending, err := d.core.Revocations.Accountless(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	return append(dropped, pending...), d.core.Member.CatchUp(ctx)
 }
 
 // tenantKeys implements offboarding.Keys.

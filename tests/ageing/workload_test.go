@@ -117,6 +117,8 @@ func (in *installation) welcome(tenant string) {
 	in.use(api, mail)
 	in.use(in.API("n1", minted.Secret), imported)
 	in.ok(api.CreateLink(ctx, wire.NewLink{Tenant: tenant, Integration: nodetest.Integration}))
+	unconfirmed := wire.NewLink{Tenant: tenant, User: "ann", Integration: nodetest.Integration, ConfirmURL: nodetest.App + "/confirm"}
+	in.Invite(unconfirmed).Agree().Want("n1", connect.OutcomeDone)
 	in.ok(api.Accounts(ctx, client.AccountFilter{}))
 	in.ok(api.Events(ctx, client.EventFilter{}, 0, 10))
 }
@@ -150,6 +152,7 @@ func (in *installation) administer(hour int) {
 func (in *installation) putIntegration(id string) {
 	in.ok(in.Admin.PutIntegration(in.T.Context(), id, wire.NewIntegration{
 		Provider: wire.ProviderCustom, ClientID: nodetest.ClientID, ClientSecret: nodetest.ClientSecret, Settings: nodetest.Spec(settings).Overrides,
+		ReturnOrigins: []string{nodetest.App},
 	}))
 }
 

@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -31,6 +32,8 @@ type market struct {
 	// onRefreshed is called between a refresh and its answer. It may be nil.
 	onRefreshed func()
 	shorterBy   int // the lifetime of tokens, in seconds
+	// revocationStatus is the answer to revocations; 0: they succeed.
+	revocationStatus atomic.Int32
 }
 
 func (m *market) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -64,6 +67,9 @@ func (m *market) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	case r.URL.Path == "/me":
 		_, _ = io.WriteString(w, `{"id":"ann","company":"acme"}`)
+		return
+	case r.URL.Path == "/revoke" && m.revocationStatus.Load() != 0:
+		w.WriteHeader(int(m.revocationStatus.Load()))
 		return
 	case r.URL.Path == "/revoke":
 		m.revoked = append(m.revoked, m.workspaces[r.Form.Get("token")])

@@ -28,9 +28,13 @@ type Job struct {
 	Accounts int `json:"accounts"`
 	// Grants counts what became of them. It is complete from StageRemoving on.
 	Grants map[model.GrantOutcome]int `json:"grants,omitempty"`
-	// OtherGrants sums up the accounts' [model.OtherGrants].
+	// OtherGrants sums up the accounts' [model.OtherGrants], and Accountless.
 	OtherGrants map[string]int `json:"other_grants,omitempty"`
-	DoneAt      time.Time      `json:"done_at,omitzero"`
+	// Accountless counts the grants without an account that may be valid. If an earlier version drops the field, they
+	// may count twice. AccountlessClosed is set by [Job.CloseAccountless].
+	Accountless       map[string]int `json:"accountless,omitempty"`
+	AccountlessClosed bool           `json:"accountless_closed,omitempty"`
+	DoneAt            time.Time      `json:"done_at,omitzero"`
 	// Open is set while a program that uses the results of a mass revocation may still repeat its
 	// request; see [Job.IsOpen].
 	Open bool `json:"open,omitempty"`

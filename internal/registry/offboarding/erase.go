@@ -101,6 +101,11 @@ func (o *Offboarding) erase(ctx context.Context, batch []jobs.Job, caughtUp *boo
 	complete := !erased.At.IsZero()
 	*caughtUp = *caughtUp && complete
 	return each(batch, func(j jobs.Job) error {
+		if j.Stage != jobs.StageDone {
+			if err := o.closeAccountless(ctx, j); err != nil && !gone(err) {
+				return err
+			}
+		}
 		err := o.advance(ctx, j, func(now *jobs.Job) {
 			if now.Stage != jobs.StageDone {
 				now.Stage, now.DoneAt = jobs.StageDone, time.Now().UTC()

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/accountless"
 	"github.com/grantd/grantd/internal/registry/apikeys"
 	"github.com/grantd/grantd/internal/registry/integrations"
 	"github.com/grantd/grantd/internal/registry/jobs"
@@ -42,6 +43,7 @@ type Owned struct {
 	Tenants      *tenants.Store
 	ToolNames    *toolnames.Store
 	Keysets      keysets.Store
+	Accountless  accountless.Store
 }
 
 // Config configures an Offboarding.
@@ -57,6 +59,8 @@ type Config struct {
 	Owned  Owned
 	Keys   Keys
 	Copies Copies
+	// Discards is nil if there are no links and no installs.
+	Discards Discards
 	// DeleteLinks deletes the connect links of a tenant or, if user is not empty, of that user of it.
 	DeleteLinks func(ctx context.Context, tenant, user string) error
 	// IsExchanging reports whether an exchange may be under way for a tenant or, if user is not empty, for that user of

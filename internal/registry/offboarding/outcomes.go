@@ -11,8 +11,19 @@ import (
 // countOutcomes looks at the next accounts, and counts what became of their grants. Package actors
 // revokes them. The stage ends with a pass in which no grant waits for its provider.
 func (o *Offboarding) countOutcomes(ctx context.Context, j jobs.Job, w *work) error {
+	// This follows the disconnects, because a discarded grant is spared while an account holds it.
+	if !w.hasDiscarded && o.discardCancelled(ctx, j) {
+		return nil
+	}
+	w.hasDiscarded = true
 	if w.grants == nil {
 		w.startPass()
+		accountless, err := o.countAccountless(ctx, j)
+		if err != nil {
+			w.grants = nil
+			return err
+		}
+		w.accountless = accountless.Sum()
 		w.outcomes = o.outcomesOf(j)
 	}
 	page, err := o.page(ctx, j, w.after)
@@ -41,8 +52,13 @@ func (o *Offboarding) countOutcomes(ctx context.Context, j jobs.Job, w *work) er
 		return nil
 	}
 	grants, others := w.grants, w.others
+	addCounts(others, w.accountless)
+	pending := others[string(model.OtherPending)]
+	if j.Deletes() { // It removes its accounts first, and then waits for the grants without one.
+		pending -= w.accountless[string(model.OtherPending)]
+	}
 	// An account that was counted early may have been waiting for one that was counted later.
-	waitsForOthers := others[string(model.OtherPending)] > 0 && waitsForProviders(j)
+	waitsForOthers := pending > 0 && waitsForProviders(j)
 	settled := grants[model.GrantPending] == 0 && !waitsForOthers
 	mayChange := grants[model.GrantKept]+others[string(model.OtherShared)] > 0 && !w.settled
 	if w.settled = settled; settled && mayChange {
@@ -56,6 +72,7 @@ func (o *Offboarding) countOutcomes(ctx context.Context, j jobs.Job, w *work) er
 	return o.advance(ctx, j, func(now *jobs.Job) {
 		now.Grants = grants
 		now.OtherGrants = others
+		now.Accountless = w.accountless
 		switch {
 		case !settled:
 		case now.Deletes():

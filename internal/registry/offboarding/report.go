@@ -9,6 +9,7 @@ import (
 
 	"github.com/grantd/grantd/internal/audit/signature"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/accountless"
 	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/wire"
 )
@@ -20,10 +21,14 @@ func (o *Offboarding) Report(ctx context.Context, j jobs.Job, to io.Writer) erro
 	if err != nil {
 		return err
 	}
-	return signature.StreamJSON(key, signature.Revocation, to, func(w io.Writer) error { return o.report(ctx, j, w) })
+	withoutAccount, err := o.countAccountless(ctx, j)
+	if err != nil {
+		return err
+	}
+	return signature.StreamJSON(key, signature.Revocation, to, func(w io.Writer) error { return o.report(ctx, j, withoutAccount, w) })
 }
 
-func (o *Offboarding) report(ctx context.Context, j jobs.Job, w io.Writer) error {
+func (o *Offboarding) report(ctx context.Context, j jobs.Job, withoutAccount accountless.Counts, w io.Writer) error {
 	head, err := json.Marshal(wire.RevocationReport{
 		Revocation: j.ID, Tenant: j.Tenant, Integration: j.Integration, AskedAt: wire.At(j.AskedAt), MadeAt: wire.At(time.Now()), Grants: []wire.RevokedGrant{},
 	})
@@ -35,7 +40,7 @@ func (o *Offboarding) report(ctx context.Context, j jobs.Job, w io.Writer) error
 		return err
 	}
 	totals, comma := make(map[string]int), ""
-	others := make(map[string]int)
+	others := withoutAccount.Sum()
 	reader := o.outcomesOf(j)
 	reader.acceptsReplicas = true
 	for page, err := range o.pages(ctx, j) {
@@ -59,9 +64,10 @@ func (o *Offboarding) report(ctx context.Context, j jobs.Job, w io.Writer) error
 		}
 	}
 	tail, err := json.Marshal(struct {
-		Totals      map[string]int `json:"totals"`
-		OtherGrants map[string]int `json:"other_grants"` // Even if it is empty, it shows that they were counted.
-	}{totals, others})
+		Totals         map[string]int              `json:"totals"`
+		OtherGrants    map[string]int              `json:"other_grants"` // Even if it is empty, it shows that they were counted.
+		WithoutAccount []wire.GrantsWithoutAccount `json:"grants_without_account,omitempty"`
+	}{totals, others, o.listAccountless(withoutAccount)})
 	if err == nil {
 		_, err = fmt.Fprintf(w, `],%s`, tail[1:])
 	}

@@ -56,6 +56,7 @@ func newOffboarding(t *testing.T, accounts Accounts) *Offboarding {
 		Jobs:    r.Jobs,
 		Signing: r.Signing,
 		Owned: Owned{
+			Accountless:  r.Accountless,
 			Integrations: r.Integrations,
 			APIKeys:      r.Keys,
 			Webhooks:     r.Webhooks,

@@ -34,16 +34,19 @@ type work struct {
 	next time.Time // of the next step
 	// exchangesOver is set once a deletion has found no exchange under way. No new one can begin during it.
 	exchangesOver bool
+	// hasDiscarded is set once the job has disposed of the links and installs that it has cancelled.
+	hasDiscarded bool
 
 	// The present pass over the job's accounts.
-	after    model.Ref
-	began    time.Time
-	seen     int
-	grants   map[model.GrantOutcome]int
-	others   map[string]int
-	outcomes *outcomeReader
-	settled  bool          // no grant was pending in the last pass
-	pause    time.Duration // after the last pass
+	after       model.Ref
+	began       time.Time
+	seen        int
+	grants      map[model.GrantOutcome]int
+	others      map[string]int
+	accountless map[string]int
+	outcomes    *outcomeReader
+	settled     bool          // no grant was pending in the last pass
+	pause       time.Duration // after the last pass
 }
 
 // Run works on the jobs while this node leads the meta group, until ctx ends.

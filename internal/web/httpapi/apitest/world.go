@@ -258,6 +258,7 @@ func (w *World) New(reg prometheus.Registerer) http.Handler {
 			Jobs:     w.Registry.Jobs,
 			Signing:  w.Registry.Signing,
 			Owned: offboarding.Owned{
+				Accountless:  w.Registry.Accountless,
 				Integrations: w.Registry.Integrations,
 				APIKeys:      w.Registry.Keys,
 				Webhooks:     w.Registry.Webhooks,

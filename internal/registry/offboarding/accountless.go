@@ -1,0 +1,91 @@
+package offboarding
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/accountless"
+	"github.com/grantd/grantd/internal/registry/jobs"
+	"github.com/grantd/grantd/wire"
+)
+
+// A grant that no account gets moves from a link or an install to the revocations of a shard. Its outcome is then stored
+// in package accountless or with an account. Readers follow the same order, so a grant that moves is never missed.
+
+// Discards has the grants that no account gets, while their tokens are stored.
+type Discards interface {
+	// Discard disposes of the links and installs that a mass revocation has cancelled. It reports whether another call
+	// may find more.
+	Discard(ctx context.Context, q model.RevocationQuery) (more bool, err error)
+	// Unfinished returns the grants in links and installs, and then those that are being revoked. When it returns, this
+	// node's copy of the registry has all outcomes that were recorded before.
+	Unfinished(ctx context.Context, q model.RevocationQuery) ([]model.AccountlessGrant, error)
+}
+
+// discardsTimeout bounds a call of [Discards].
+const discardsTimeout = 20 * time.Second
+
+func grantsOf(j jobs.Job) model.RevocationQuery {
+	return model.RevocationQuery{Tenant: j.Tenant, User: j.User, Integration: j.Integration}
+}
+
+// discardCancelled reports whether it has to be called again. What it fails to discard counts as possibly valid, and is
+// left to the sweeps.
+func (o *Offboarding) discardCancelled(ctx context.Context, j jobs.Job) (more bool) {
+	if o.Discards == nil || j.Deletes() { // A deletion has erased its links already.
+		return false
+	}
+	discarding, cancel := context.WithTimeout(ctx, discardsTimeout)
+	defer cancel()
+	more, err := o.Discards.Discard(discarding, grantsOf(j))
+	if err != nil && ctx.Err() == nil {
+		o.Logger.Warn("the grants of cancelled links or installs could not be discarded; they are tried again", "revocation", j.ID, "err", err)
+	}
+	return more
+}
+
+// countAccountless counts a job's grants without an account that may be valid. Call it before the accounts are read.
+func (o *Offboarding) countAccountless(ctx context.Context, j jobs.Job) (_ accountless.Counts, err error) {
+	ctx, cancel := context.WithTimeout(ctx, discardsTimeout)
+	defer cancel()
+	var unfinished []model.AccountlessGrant
+	if o.Discards != nil {
+		if unfinished, err = o.Discards.Unfinished(ctx, grantsOf(j)); err != nil {
+			return nil, err
+		}
+	}
+	return o.Owned.Accountless.Count(grantsOf(j), unfinished)
+}
+
+// closeAccountless puts the last counts into a deletion's record, and then erases the outcomes. It can be repeated.
+func (o *Offboarding) closeAccountless(ctx context.Context, j jobs.Job) error {
+	counts, err := o.countAccountless(ctx, j)
+	if err != nil {
+		return err
+	}
+	if len(counts) > 0 || len(j.Accountless) > 0 {
+		if err := o.advance(ctx, j, func(now *jobs.Job) { now.CloseAccountless(counts.Sum()) }); err != nil {
+			return err
+		}
+	}
+	return o.Owned.Accountless.Erase(ctx, j.Tenant, j.User)
+}
+
+// listAccountless returns the lines of a report, by tenant and integration.
+func (o *Offboarding) listAccountless(counts accountless.Counts) (lines []wire.GrantsWithoutAccount) {
+	byName := func(a, b accountless.Owner) int {
+		return cmp.Or(cmp.Compare(a.Tenant, b.Tenant), cmp.Compare(a.Integration, b.Integration))
+	}
+	for _, owner := range slices.SortedFunc(maps.Keys(counts), byName) {
+		line := wire.GrantsWithoutAccount{Tenant: owner.Tenant, Integration: owner.Integration, OtherGrants: counts[owner]}
+		if in, ok := o.Owned.Integrations.Integration(owner.Integration); ok {
+			line.HelpURL = in.Entry.GrantsPageURL
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
