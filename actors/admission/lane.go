@@ -41,8 +41,7 @@ func newLane(c *Controller, key laneKey) *lane {
 	}
 }
 
-// do calls fn with the lock held, and gives out the places that are free afterwards. An integration's marks and
-// limits are about its token requests, so only their lane follows its record.
+// do calls fn with the lock held, and gives out the places that are free afterwards.
 func (l *lane) do(fn func(now time.Time)) {
 	l.mu.Lock()
 	defer func() {
@@ -54,16 +53,27 @@ func (l *lane) do(fn func(now time.Time)) {
 		}
 	}()
 	now := time.Now()
-	if in, ok := l.c.Store.Integration(l.integration); ok && in != l.in && l.work == model.WorkRefresh {
-		l.in, l.limitsAt = in, time.Time{}
-		l.step(health.Changed{Integration: in}, now)
-	}
+	l.followIntegration(now)
 	l.updateLimits(now)
 	fn(now)
 	l.fillPlaces(now)
 	if l.work == model.WorkRevocation {
 		l.removeIfObsolete(now)
 	}
+}
+
+// followIntegration passes a change of the integration to the machine. Marks and limits are about token requests, so
+// the lane of revocations learns only that there was an edit, which ends its pauses.
+func (l *lane) followIntegration(now time.Time) {
+	switch in, exists := l.c.Store.Integration(l.integration); {
+	case exists && l.work == model.WorkRefresh && in != l.in:
+		l.in, l.limitsAt = in, time.Time{}
+	case exists && l.work == model.WorkRevocation && in.Version != l.in.Version:
+		l.in = &integration.Integration{ID: in.ID, Version: in.Version}
+	default:
+		return
+	}
+	l.step(health.Changed{Integration: l.in}, now)
 }
 
 // removeIfObsolete removes a lane that has no integration, no calls and no pause to keep. Revocations go on after the
