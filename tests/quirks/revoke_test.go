@@ -1,6 +1,7 @@
 package quirks
 
 import (
+	"errors"
 	"io"
 	"net/http"
 	"strings"
@@ -97,6 +98,29 @@ func TestSlackIsSentTheRefreshTokenToRevoke(t *testing.T) {
 			if sent != "/api/auth.revoke Bearer rt" || (err == nil) != revoked {
 				t.Errorf("%s, %s: sent %q, got %v", id, body, sent, err)
 			}
+		}
+	}
+}
+
+// Stripe answers invalid_client both for a merchant who has left and for a wrong key.
+func TestStripeSaysThatAMerchantHasLeft(t *testing.T) {
+	c, err := loader.Load()
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, _ := c.Get("stripe-connect")
+	reg := oauth.Registration{Provider: &p, ClientID: clientID, ClientSecret: model.NewSecret(secret), Facts: map[string]string{"stripe_user_id": "acct_1"}}
+	for body, revoked := range map[string]bool{
+		`{"error":"invalid_client","error_description":"This application is not connected to stripe account acct_1, or that account does not exist."}`: true,
+
+		`{"error":"invalid_client","error_description":"No such API key: sk_1"}`: false,
+		`{"error":"invalid_client"}`: false,
+		`{"error":"invalid_grant"}`:  false, // a key of the wrong mode
+	} {
+		client := oauth.New(replaying{Status: http.StatusUnauthorized, Body: body}, oauth.Options{})
+		err := client.Revoke(t.Context(), reg, model.NewSecret("at"), oauth.HintAccessToken)
+		if f, failed := errors.AsType[*model.Failure](err); failed == revoked || failed && f.Class == model.Terminal {
+			t.Errorf("%s: %v", body, err)
 		}
 	}
 }

@@ -23,6 +23,9 @@ library:
     introspection_url: null
   stripe/stripe-ruby api_requestor.rb, 401 for a wrong credential and 403 for a missing right (2026-12-26):
     api_errors: null
+  stripe/stripe-ruby, the test of invalid_client at /oauth/deauthorize (2027-01-03):
+    error_description_field: error_description
+    terminal_errors: [This_application_is_not_connected_to_stripe_account]
 repositories:
   public code, several repositories agree (2026-12-22): {api_base_url: https://api.stripe.com/v1}
 unconfirmed:

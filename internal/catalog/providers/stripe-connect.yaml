@@ -15,6 +15,9 @@ token_body_format: form
 # narrower scopes or of the other mode.
 access_token_expires: false
 expires_in_returned: false
+# The answer to the revocation for a merchant who has left. Its code is invalid_client, as for a wrong key.
+error_description_field: error_description
+terminal_errors: [This_application_is_not_connected_to_stripe_account]
 default_scopes: [read_write]
 broad_scopes: [read_only, read_write]
 subject_field: stripe_user_id
@@ -28,6 +31,7 @@ organisation_name: [request.settings.dashboard.display_name, request.business_pr
 notes:
   - A disconnect removes the customer's Stripe account from your platform.
 sources:
+  - github.com/stripe/stripe-ruby, MIT, its tests for the answer about a merchant who has left (2027-01-03)
   - general knowledge, where the holder and the organisation are named (2026-12-31)
   - docs.stripe.com/connect/oauth-reference, as quoted in api-evangelist/stripe, what the scopes grant (2026-12-22)
   - public code, several repositories agree on the further addresses of the API (2026-12-22)
