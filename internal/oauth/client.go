@@ -39,6 +39,9 @@ type Registration struct {
 	// ReplacesClient says that grantd registers a new client when it needs one. Nobody can bring the
 	// former client back, so the grants that were issued to it have ended.
 	ReplacesClient bool
+	// BeforeRevocation is set for a refresh that gets the live token for a revocation. Nothing checks a terminal refusal
+	// of that refresh again, so it needs more evidence.
+	BeforeRevocation bool
 	// Narrowing is what a narrow token is for. A token for more is a failure, see [model.TooBroad].
 	Narrowing model.Narrowing
 	// DefaultResource is the resource indicator of the account's default token, if each token has only one. If it
@@ -248,6 +251,9 @@ func (c *Client) token(ctx context.Context, reg Registration, r tokenRequest) (m
 		reg.reconsider(failure, answer, msg, isRefresh)
 		if isAssertion {
 			reg.blameAssertion(failure, msg)
+		}
+		if reg.BeforeRevocation && failure.Class == model.Terminal && mayBeFromIntermediary(reg.Provider, answer, msg) {
+			failure.Class = model.Unrecognised
 		}
 	}
 	secrets := r.allSecrets(reg)

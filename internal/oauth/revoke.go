@@ -15,6 +15,7 @@ import (
 	"github.com/grantd/grantd/internal/catalog/placeholder"
 	"github.com/grantd/grantd/internal/catalog/revocationrules"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/verdict"
 )
 
 // Token type hints of RFC 7009 section 2.1.
@@ -27,7 +28,8 @@ const (
 // what it is; empty: unknown. A token that the provider does not know, or that has ended,
 // counts as revoked. A kind of token that it cannot revoke is left alone. The error is
 // always a *[model.Failure]; without a revocation_url its code is
-// "bad_revocation_url".
+// "bad_revocation_url". Its class is Terminal if a retry cannot change the refusal, Unrecognised for the provider's
+// refusals with an unknown cause, and Ambiguous for those that may not be the provider's.
 func (c *Client) Revoke(ctx context.Context, reg Registration, token model.Secret, hint string) error {
 	if failure := c.complete(ctx, &reg); failure != nil {
 		return failure
@@ -57,18 +59,68 @@ func (c *Client) Revoke(ctx context.Context, reg Registration, token model.Secre
 		return failure
 	}
 	m := parse(answer.header, answer.body)
-	if failure = classify(answer, m, of, time.Now()); failure == nil {
-		failure = unconfirmed(answer, m)
-	}
-	if failure != nil && failure.Class == model.Terminal && failure.Code != "invalid_grant" && !isTerminalError(of, failure) {
-		failure.Class = model.Unrecognised // a status that ends a grant in a refresh may be anything here
-	}
-	sessionOver := of.ConnectBy == catalog.ByLogin && answer.status == http.StatusUnauthorized && !answer.isHTML()
-	if failure == nil || sessionOver || saysTokenIsInvalid(of, answer, m, failure) || c.isAlreadyInvalid(ctx, reg, token, failure) {
+	failure = classifyRevocation(of, answer, m)
+	if failure == nil {
 		return nil
+	}
+	sessionOver := of.ConnectBy == catalog.ByLogin && answer.status == http.StatusUnauthorized && failure.Class != model.Ambiguous
+	if sessionOver || saysTokenIsInvalid(of, answer, m, failure) || c.isAlreadyInvalid(ctx, reg, token, failure) {
+		return nil
+	}
+	if isRefusal(failure) {
+		failure.Class = classOfRefusal(of, answer, m, failure.Code)
 	}
 	hideSecrets(failure, token, reg.ClientSecret)
 	return failure
+}
+
+// classifyRevocation is [classify] for the answer to a revocation. Terminal still means an invalid token here.
+func classifyRevocation(of *catalog.Provider, a answer, m message) *model.Failure {
+	f := classify(a, m, of, time.Now())
+	if f == nil {
+		f = unconfirmed(a, m)
+	}
+	switch {
+	case f == nil:
+	case isPage(a, m) && a.judgesRequest(), isRefusal(f) && mayBeFromIntermediary(of, a, m):
+		f.Class = model.Ambiguous
+	case f.Class == model.Terminal && f.Code != "invalid_grant" && !isTerminalError(of, f):
+		f.Class = model.Unrecognised // a status that ends a grant in a refresh may be anything here
+	}
+	return f
+}
+
+// isRefusal reports whether a failure is neither an outage nor about the OAuth client.
+func isRefusal(f *model.Failure) bool {
+	return f.Class == model.Terminal || f.Class == model.Unrecognised
+}
+
+// classOfRefusal classifies a refusal by the provider after which the grant may still be valid.
+func classOfRefusal(of *catalog.Provider, a answer, m message, code string) model.Class {
+	cause := verdict.CauseIn(statementsOf(m, of.ErrorField, of.ErrorDescriptionField)...)
+	isBadRequest := a.status == http.StatusBadRequest && (code == "invalid_request" || code == "unsupported_token_type")
+	switch {
+	case cause == verdict.Throttled, cause == verdict.AddressNotAllowed:
+		return model.Transient
+	case cause == verdict.ServerTrouble, cause == verdict.ClientRefused:
+		return model.Unrecognised
+	case isBadRequest, refusesLiveToken(of, a, m, code):
+		return model.Terminal
+	}
+	return model.Unrecognised
+}
+
+// refusesLiveToken reports whether a provider that needs a live access token has refused the one that it was sent.
+func refusesLiveToken(of *catalog.Provider, a answer, m message, code string) bool {
+	rules := revocationrules.Of(of)
+	switch {
+	case rules.RevokesByToken() && a.status == http.StatusUnauthorized:
+		hasChallenge := strings.HasPrefix(strings.ToLower(a.header.Get("WWW-Authenticate")), "bearer")
+		return m.shape == "json" || hasChallenge || hasInvalidTokenMessage(of, m)
+	case !rules.RevokesLiveTokens(), rules.RevokesByFact():
+		return false
+	}
+	return code == "invalid_token" || code == "invalid_grant" || hasInvalidTokenMessage(of, m)
 }
 
 // unconfirmed returns why a success is none; nil: the server has revoked the token. Its body may be
@@ -80,7 +132,7 @@ func unconfirmed(a answer, m message) *model.Failure {
 	switch {
 	case a.readErrorCode != "":
 		f.Class, f.Code = model.Ambiguous, a.readErrorCode
-	case m.fields == nil && a.isHTML():
+	case isPage(a, m):
 		f.Class, f.Code = model.Ambiguous, "html_answer"
 	case m.fields.reportsNotRevoked():
 		f.Class, f.Code = model.Unrecognised, "not_revoked"
@@ -141,7 +193,7 @@ func (c *Client) isAlreadyInvalid(ctx context.Context, reg Registration, token m
 	switch {
 	case revocationrules.Of(of).RevokesLiveTokens():
 		return f.Class == model.Terminal && isTerminalError(of, f)
-	case f.Class == model.Terminal, f.Code == "invalid_token":
+	case f.Class == model.Terminal, f.Code == "invalid_token" && isRefusal(f):
 		return true
 	case of.IntrospectionURL == "", f.Class != model.Ambiguous && f.Class != model.Unrecognised:
 		return false
@@ -161,9 +213,15 @@ var invalidTokenMessage = regexp.MustCompile(`(?i)^(the_)?(` +
 // says so in its own words instead of the code invalid_token. Such a token needs no revocation (RFC 7009
 // section 2.2). Only HTTP 400 counts: with 401 or 403, the message may be about the OAuth client's credential.
 func saysTokenIsInvalid(of *catalog.Provider, a answer, m message, f *model.Failure) bool {
-	if a.status != http.StatusBadRequest || f.Class != model.Unrecognised || a.readErrorCode != "" || revocationrules.Of(of).RevokesLiveTokens() || revocationrules.Of(of).RevokesByFact() || of.RevocationAuth == catalog.SignedJWT {
+	rules := revocationrules.Of(of)
+	provesNothing := rules.RevokesLiveTokens() || rules.RevokesByFact() || of.RevocationAuth == catalog.SignedJWT
+	if provesNothing || a.status != http.StatusBadRequest || f.Class != model.Unrecognised {
 		return false
 	}
+	return hasInvalidTokenMessage(of, m)
+}
+
+func hasInvalidTokenMessage(of *catalog.Provider, m message) bool {
 	messages := []string{m.text}
 	for _, path := range []string{of.ErrorField, of.ErrorDescriptionField, "error", "error_description", "message", "error.message"} {
 		text, _ := m.fields.scalarAt(path)
@@ -190,7 +248,7 @@ func revocation(reg Registration, token model.Secret, hint string) (call, *model
 		case fact == "client_secret":
 			value = reg.ClientSecret.Reveal()
 		case reg.Facts[fact] == "":
-			return call{}, &model.Failure{Class: model.Unrecognised, Code: "unknown_fact", Detail: "revocation_params need " + fact + ", which is not known of this account"}
+			return call{}, &model.Failure{Class: model.Terminal, Code: "unknown_fact", Detail: "revocation_params need " + fact + ", which is not known of this account"}
 		default:
 			value = reg.Facts[fact]
 		}

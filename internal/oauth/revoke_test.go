@@ -120,5 +120,5 @@ func TestRevocationNeedsItsFact(t *testing.T) {
 		t.Errorf("%s was asked", r.URL)
 		return nil, http.ErrServerClosed
 	}), Options{})
-	wantFailure(t, c.Revoke(t.Context(), reg, model.NewSecret("t"), HintAccessToken), model.Unrecognised, "unknown_fact", false)
+	wantFailure(t, c.Revoke(t.Context(), reg, model.NewSecret("t"), HintAccessToken), model.Terminal, "unknown_fact", false)
 }

@@ -14,7 +14,7 @@ import (
 // Revoke implements actors.Provider. It revokes the refresh token, which should end the
 // access tokens of the grant, too (RFC 7009 section 2.1), and then the access token, in
 // case it did not. A server may refuse the latter (section 2.2.1): the grant has ended all
-// the same.
+// the same. A failure has the class [model.Terminal] only if a retry cannot change it.
 func (c *Client) Revoke(ctx context.Context, r model.TokenRequest) error {
 	in, err := c.integrations.IntegrationAt(r.Integration, r.ChangedAt)
 	if errors.Is(err, model.ErrNotFound) {
@@ -48,27 +48,41 @@ func (c *Client) revoke(ctx context.Context, in *integration.Integration, r mode
 	if !revocationrules.CanRevoke(reg.Provider, r.Credential) {
 		return model.ErrNoRevocation
 	}
-	var errs []error
-	ended := false
 	refresh, access := model.RefreshTokenOf(r.Credential), model.AccessTokenOf(r.Credential)
-	if !refresh.IsZero() {
-		err := c.protocol.Revoke(ctx, reg, refresh, oauth.HintRefreshToken)
-		ended = err == nil && reg.Provider.RevocationTakes != oauth.HintAccessToken
-		errs = append(errs, err)
-	}
-	if !access.IsZero() {
-		err := c.protocol.Revoke(ctx, reg, access, oauth.HintAccessToken)
-		if f, ok := errors.AsType[*model.Failure](err); !ok || f.Class != model.Unrecognised || !ended {
-			errs = append(errs, err)
-		}
-	}
-	if err := errors.Join(errs...); err != nil {
+	if err := c.revokeTokens(ctx, reg, refresh, access); err != nil {
 		return err
 	}
 	if survivesRevocation(reg.Provider, !refresh.IsZero(), !access.IsZero()) {
 		return model.ErrNoRevocation
 	}
 	return nil
+}
+
+// revokeTokens revokes the tokens that are not zero. Of two failures, it returns the one that determines the next try.
+func (c *Client) revokeTokens(ctx context.Context, reg oauth.Registration, refresh, access model.Secret) error {
+	revoke := func(token model.Secret, hint string) (f *model.Failure) {
+		if !token.IsZero() {
+			f, _ = errors.AsType[*model.Failure](c.protocol.Revoke(ctx, reg, token, hint))
+		}
+		return f
+	}
+	first := revoke(refresh, oauth.HintRefreshToken)
+	second := revoke(access, oauth.HintAccessToken)
+	switch {
+	case first == nil && second == nil:
+		return nil
+	case first == nil:
+		hasRevokedGrant := !refresh.IsZero() && reg.Provider.RevocationTakes != oauth.HintAccessToken
+		if hasRevokedGrant && (second.Class == model.Terminal || second.Class == model.Unrecognised) {
+			return nil
+		}
+		return second
+	case second == nil, second.Class == model.Terminal:
+		return first
+	case first.Class == model.Terminal, second.RetryAfter > first.RetryAfter:
+		return second
+	}
+	return first
 }
 
 // survivesRevocation reports whether a grant is alive although the provider was asked to revoke all that it
