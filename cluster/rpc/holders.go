@@ -90,15 +90,17 @@ func putCandidates(m *rpcpb.HoldersRequest, c model.Candidates) {
 		prefix = unidentifiedPrefix
 	}
 	m.GrantId = []byte(prefix + c.Integration)
+	m.Server = c.Server
+	m.WithoutLookups = !c.LookUp
 }
 
 func candidatesOf(m *rpcpb.HoldersRequest) (c model.Candidates, ok bool) {
 	grantID := string(m.GetGrantId())
 	if id, ok := strings.CutPrefix(grantID, unidentifiedPrefix); ok {
-		return model.Candidates{Integration: id, Unidentified: true, LookUp: true}, true
+		return model.Candidates{Integration: id, Server: m.GetServer(), Unidentified: true, LookUp: !m.GetWithoutLookups()}, true
 	}
 	id, ok := strings.CutPrefix(grantID, activePrefix)
-	return model.Candidates{Integration: id}, ok
+	return model.Candidates{Integration: id, Server: m.GetServer()}, ok
 }
 
 func convertAll[To, From int | uint32](from []From) []To {

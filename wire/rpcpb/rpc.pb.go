@@ -5885,9 +5885,12 @@ type HoldersRequest struct {
 	Resume        bool     `protobuf:"varint,6,opt,name=resume,proto3" json:"resume,omitempty"`                                 // also resumes the revocations that wait for the grant's last holder
 	WithReplaced  bool     `protobuf:"varint,7,opt,name=with_replaced,json=withReplaced,proto3" json:"with_replaced,omitempty"` // also counts the replaced grants of each holder
 	// token_hashes limits the count to holders that have one of these tokens. Older nodes ignore it.
-	TokenHashes   [][]byte `protobuf:"bytes,8,rep,name=token_hashes,json=tokenHashes,proto3" json:"token_hashes,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	TokenHashes [][]byte `protobuf:"bytes,8,rep,name=token_hashes,json=tokenHashes,proto3" json:"token_hashes,omitempty"`
+	// These two refine a request for the accounts that could share a grant. Version 1.3.0 ignores them.
+	Server         string `protobuf:"bytes,9,opt,name=server,proto3" json:"server,omitempty"` // the host of the grant's token endpoint
+	WithoutLookups bool   `protobuf:"varint,10,opt,name=without_lookups,json=withoutLookups,proto3" json:"without_lookups,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *HoldersRequest) Reset() {
@@ -5974,6 +5977,20 @@ func (x *HoldersRequest) GetTokenHashes() [][]byte {
 		return x.TokenHashes
 	}
 	return nil
+}
+
+func (x *HoldersRequest) GetServer() string {
+	if x != nil {
+		return x.Server
+	}
+	return ""
+}
+
+func (x *HoldersRequest) GetWithoutLookups() bool {
+	if x != nil {
+		return x.WithoutLookups
+	}
+	return false
 }
 
 type Holders struct {
@@ -9393,7 +9410,7 @@ const file_rpc_proto_rawDesc = "" +
 	"\vLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\x0f\n" +
-	"\r_display_name\"\x87\x02\n" +
+	"\r_display_name\"\xc8\x02\n" +
 	"\x0eHoldersRequest\x12\x14\n" +
 	"\x05shard\x18\x01 \x01(\rR\x05shard\x12\x19\n" +
 	"\bgrant_id\x18\x02 \x01(\fR\agrantId\x12$\n" +
@@ -9402,7 +9419,10 @@ const file_rpc_proto_rawDesc = "" +
 	"\x0efurther_shards\x18\x05 \x03(\rR\rfurtherShards\x12\x16\n" +
 	"\x06resume\x18\x06 \x01(\bR\x06resume\x12#\n" +
 	"\rwith_replaced\x18\a \x01(\bR\fwithReplaced\x12!\n" +
-	"\ftoken_hashes\x18\b \x03(\fR\vtokenHashes\"F\n" +
+	"\ftoken_hashes\x18\b \x03(\fR\vtokenHashes\x12\x16\n" +
+	"\x06server\x18\t \x01(\tR\x06server\x12'\n" +
+	"\x0fwithout_lookups\x18\n" +
+	" \x01(\bR\x0ewithoutLookups\"F\n" +
 	"\aHolders\x12\x14\n" +
 	"\x05count\x18\x01 \x01(\rR\x05count\x12%\n" +
 	"\x0efurther_shards\x18\x02 \x03(\rR\rfurtherShards\"F\n" +
