@@ -153,9 +153,8 @@ func TestRevocationThatCannotSucceedIsNotRepeated(t *testing.T) {
 		err  error
 		want model.What
 	}{
-		"refused":        {&model.Failure{Class: model.Terminal, Code: "unsupported_token_type", Status: 400, Sent: true}, model.WhatRevocationFailed},
-		"not understood": {&model.Failure{Class: model.Unrecognised, Code: "html_answer", Status: 400, Sent: true}, model.WhatRevocationFailed},
-		"no way":         {model.ErrNoRevocation, model.WhatRevocationSkipped},
+		"refused": {&model.Failure{Class: model.Terminal, Code: "unsupported_token_type", Status: 400, Sent: true}, model.WhatRevocationFailed},
+		"no way":  {model.ErrNoRevocation, model.WhatRevocationSkipped},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {

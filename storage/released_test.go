@@ -71,6 +71,8 @@ func TestReleasedForms(t *testing.T) {
 	golden.Bytes(t, "key of a webhook", standingKey(d.Webhook))
 
 	r := model.Revocation{ID: "r1", Account: everything(ref), Since: day(8), At: day(9), Tries: 3}
+	r.Account.Revoke = ""
+	r.Choice, r.Origin, r.State = model.RevokeAlways, model.OriginDisconnect, model.RevocationPending
 	golden.Check(t, "revocation", r, func(r model.Revocation) ([]byte, error) { return revocationPut(r).Value, nil },
 		func(b []byte) (model.Revocation, error) { return decodeRevocation(revocationPut(r).Key, b, 0) })
 	golden.Bytes(t, "key of a revocation", revocationPut(r).Key)

@@ -39,7 +39,7 @@ func encodeRevokedAccount(r *model.Revocation) []byte {
 	return m
 }
 
-// decodeOldMarks completes a revocation that one of those versions has written.
+// decodeOldMarks completes a revocation that has only the marks.
 func decodeOldMarks(r *model.Revocation, account []byte) error {
 	var p storagepb.AccountRecord
 	if err := proto.Unmarshal(account, &p); err != nil {

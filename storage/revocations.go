@@ -96,9 +96,12 @@ func encodeRevocation(r model.Revocation) []byte {
 	m.bytes(1, account)
 	m.time(2, r.Since)
 	m.number(3, uint64(r.Tries))
-	m.text(4, string(r.Choice))
-	m.text(5, string(r.Origin))
-	m.text(6, string(r.State))
+	isSaidByMarks := r.Origin == model.OriginDisconnect && r.State == model.RevocationPending
+	if !isSaidByMarks {
+		m.text(4, string(r.Choice))
+		m.text(5, string(r.Origin))
+		m.text(6, string(r.State))
+	}
 	m.text(7, r.Reason)
 	m.flag(8, r.RevealsOthers)
 	m.time(9, r.Answer.At)

@@ -13,7 +13,12 @@ import (
 func toRevoke(id string, r model.Ref, after time.Duration) model.Revocation {
 	a := account(r, t0)
 	a.HistoryNext = 0
-	return model.Revocation{ID: id, Account: a, Since: t0, At: t0.Add(after), Tries: 3}
+	a.Revoke = ""
+	return model.Revocation{
+		ID: id, Account: a, HadFurtherSecrets: true, Choice: model.RevokeAlways, Origin: model.OriginReplaced, State: model.RevocationResumed,
+		Reason: model.DelayRequestFailed, RevealsOthers: true, Answer: model.RevocationAnswer{At: t0, Status: 401, Code: "invalid_client"},
+		Since: t0, At: t0.Add(after), Tries: 3,
+	}
 }
 
 func revocations(t *testing.T, g *Group, limit int) (ids string, all []model.Revocation) {

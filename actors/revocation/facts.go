@@ -100,7 +100,7 @@ func (r *Revoker) findUnidentified(ctx context.Context, f *facts) {
 		return
 	}
 	a := &f.Account
-	consentFailedToAsk := f.Origin == model.OriginDiscarded && a.Grant.Identity.Person().Incomplete
+	consentFailedToAsk := f.Origin != model.OriginMoved && a.Grant.Identity.Person().Incomplete
 	needsLookup := len(a.Grant.ID) == 0 && (f.isUndeferredDisconnect() || consentFailedToAsk)
 	mayLearn := needsLookup && r.cfg.Accounts.IdentifyGrant(ctx, a)
 

@@ -1,9 +1,11 @@
 package revocation
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/actors/imports"
@@ -113,13 +115,18 @@ func (r *Revoker) renew(ctx context.Context, v model.Revocation, in *integration
 	return r.storeNewTokens(v, next), nil
 }
 
-// isUsed reports whether the refresh token of a revocation was answered after the disconnect, or is
-// that of the account again, whose actor refreshes it.
+// isUsed reports whether the refresh token of a revocation was answered after the disconnect, or was given to
+// the account again, whose actor may have spent it since (I3).
 func (r *Revoker) isUsed(ctx context.Context, v model.Revocation, refresh model.Secret) (bool, error) {
 	rec, _, err := r.cfg.Store.Load(v.Account.Ref)
+	isToken := func(hash []byte) bool { return bytes.Equal(hash, rec.HashOf(refresh)) }
 	switch {
+	case errors.Is(err, model.ErrNotFound): // A discarded grant needs no account.
+		return false, nil
 	case err != nil:
 		return false, err
+	case isToken(rec.Imports.Hash), slices.ContainsFunc(rec.Imports.SpentTokens, isToken):
+		return true, nil
 	case rec.State == model.StateDisconnected, v.Account.Claim != nil:
 		return v.Account.Claim != nil && rec.Credential.Generation > v.Account.Credential.Generation, nil
 	}

@@ -49,9 +49,10 @@ type removal struct {
 }
 
 // removesOrganisations reports whether a revocation that is skipped for other accounts has connections to remove.
-func (r *Revoker) removesOrganisations(in *integration.Integration) bool {
+func (r *Revoker) removesOrganisations(f *facts, in *integration.Integration) bool {
 	// The entry's API does not know the tokens of an operator's sandbox.
-	return r.cfg.Organisations != nil && in.Entry.OrganisationDisconnectURL != "" && !hosts.TokenEndpointIsElsewhere(&in.Entry)
+	canRemove := r.cfg.Organisations != nil && in.Entry.OrganisationDisconnectURL != "" && !hosts.TokenEndpointIsElsewhere(&in.Entry)
+	return canRemove && f.isUndeferredDisconnect()
 }
 
 // removeOrganisations makes one try, and adds its outcome to the result's line. That line is only for callers who see all

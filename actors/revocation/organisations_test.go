@@ -68,9 +68,12 @@ func TestOnlyAnOrdinaryDisconnectRemovesConnections(t *testing.T) {
 	r := &Revoker{cfg: Config{Organisations: doubts{}}}
 	in := &integration.Integration{}
 	in.Entry.OrganisationDisconnectURL = "https://api.example/connections"
-	for _, how := range []model.Revoke{model.RevokeAuto, model.RevokeNever, model.RevokeDiscarded, model.RevokeMoved, model.RevokeResumed} {
-		if got := r.removesOrganisations(&model.Account{Revoke: how}, in); got != (how == model.RevokeAuto) {
-			t.Errorf("%s: %v", how, got)
+	for _, origin := range []model.GrantOrigin{model.OriginDisconnect, model.OriginReplaced, model.OriginDiscarded, model.OriginMoved} {
+		for _, state := range []model.RevocationState{model.RevocationPending, model.RevocationResumed} {
+			f := &facts{Revocation: model.Revocation{Origin: origin, State: state}}
+			if got := r.removesOrganisations(f, in); got != (origin == model.OriginDisconnect && state == model.RevocationPending) {
+				t.Errorf("%s, %s: %v", origin, state, got)
+			}
 		}
 	}
 }

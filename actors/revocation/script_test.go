@@ -47,7 +47,7 @@ func TestScripts(t *testing.T) {
 	})
 }
 
-var facts = map[string]func(*cluster){
+var givens = map[string]func(*cluster){
 	"not-leader":     func(c *cluster) { c.ownerErr = model.ErrNotOwner },
 	"shard-down":     func(c *cluster) { c.holdersErr = model.ErrNoQuorum },
 	"unidentified":   func(c *cluster) { c.hasUnidentified = true },
@@ -98,7 +98,7 @@ func (c *cluster) play(s *script.Step) string {
 		}
 		return "waits"
 	case "given":
-		script.Choice(s, facts)(c)
+		script.Choice(s, givens)(c)
 	default:
 		s.Fatalf("unknown step %q", verb)
 	}

@@ -98,7 +98,7 @@ func (r *Revoker) revokeNow(ctx context.Context, f *facts, d decision) error {
 // spare defers a revocation, or gives it up.
 func (r *Revoker) spare(ctx context.Context, f *facts, d decision) error {
 	res := &result{revocation: f.Revocation, decision: d, outcome: model.GrantKept}
-	if in := r.integration(f.Account.Integration); d.isSpared && f.isUndeferredDisconnect() && r.removesOrganisations(in) {
+	if in := r.integration(f.Account.Integration); d.isSpared && r.removesOrganisations(f, in) {
 		switch err := r.removeOrganisations(ctx, res, in); {
 		case ctx.Err() != nil, r.isPaused(f, err):
 			return cmp.Or(ctx.Err(), err)

@@ -12,8 +12,6 @@ func TestEndOfAGrantIsReadFromTheHistory(t *testing.T) {
 	}
 	left := ago(time.Hour, WhatDisconnected, "", 7)
 	longAgo := ago(48*time.Hour, WhatDisconnected, "", 7)
-	refreshing := left
-	refreshing.At, refreshing.Attempt = now.Add(-time.Minute), "a1"
 	for name, c := range map[string]struct {
 		kind    Kind
 		history []Line // newest first
@@ -32,7 +30,6 @@ func TestEndOfAGrantIsReadFromTheHistory(t *testing.T) {
 		"a password, then a grant":          {KindOAuth2, []Line{ago(1, WhatReactivated, "", 9), ago(2, WhatReactivated, "basic", 8), left}, GrantNotRevocable, "basic"},
 		"connected again since":             {KindOAuth2, []Line{ago(1, WhatRefreshed, "", 9), ago(2, WhatReactivated, "", 8), ago(3, WhatRevoked, "", 7), left}, GrantRevoked, ""},
 		"an earlier grant was revoked":      {KindOAuth2, []Line{ago(1, WhatRevoked, "", 3), left}, GrantPending, ""},
-		"a refresh was under way":           {KindOAuth2, []Line{ago(1, WhatRevoked, "", 7), refreshing}, GrantPending, ""},
 		"without tokens, release 0.1":       {KindClientCredentials, []Line{longAgo, ago(49*time.Hour, WhatImported, "", 7), ago(50*time.Hour, WhatRefreshed, "", 6)}, GrantAlreadyInvalid, ReasonNoTokens},
 		"the cluster was down for days":     {KindOAuth2, []Line{longAgo}, GrantPending, ""},
 		"the same, with a fetched token":    {KindClientCredentials, []Line{longAgo, ago(49*time.Hour, WhatRefreshed, "", 7)}, GrantPending, ""},

@@ -50,7 +50,7 @@ var ofCluster = map[string]string{
 	"LastCheck":                    "the new cluster checks the credential itself",
 	"Revoke":                       "it is about a revocation under way",
 	"OtherGrants":                  "those grants were given to this cluster",
-	"Replaced":                     "like Revoke",
+	"Outcomes":                     "like HistoryNext",
 }
 
 // fill gives a value, and all that it consists of, contents that are not empty.

@@ -40,7 +40,7 @@ func Of(e *Evidence, now time.Time) model.AccountRevocations {
 	r.Earlier = slices.DeleteFunc(all, func(s model.RevocationSummary) bool { return isStored && s == *last })
 	r.Others = e.countOthers(&r)
 	lostSecretsUncounted := last != nil && !isStored && e.ProviderHasSecrets
-	if lostSecretsUncounted || e.mayLackGrants() {
+	if lostSecretsUncounted || e.mayLackGrants(now) {
 		r.Others[string(model.OtherNotCounted)] = 1
 	}
 	if last == nil {
@@ -180,11 +180,23 @@ func (e *Evidence) countOthers(r *model.AccountRevocations) map[string]int {
 }
 
 // mayLackGrants reports whether the account may have had grants that nothing here shows.
-func (e *Evidence) mayLackGrants() bool {
+func (e *Evidence) mayLackGrants(now time.Time) bool {
 	a := e.Account
 	if a.Kind == model.KindOAuth2 && !a.OtherGrants.Complete {
 		return true
 	}
-	last := slices.IndexFunc(e.History, IsDisconnect)
-	return e.LacksRevocations && slices.ContainsFunc(e.History[last+1:], IsDisconnect)
+	return e.LacksRevocations && hasUnfinishedEarlier(a.Kind, e.History, now)
+}
+
+// hasUnfinishedEarlier reports whether the revocation of an earlier disconnect was still pending at the next one.
+func hasUnfinishedEarlier(kind model.Kind, history []model.NumberedLine, now time.Time) bool {
+	for i, l := range history {
+		if !IsDisconnect(l) {
+			continue
+		}
+		if earlier, _ := model.RevocationStatusOf(kind, history[i+1:], now); earlier.Outcome == model.GrantPending {
+			return true
+		}
+	}
+	return false
 }
