@@ -1,4 +1,6 @@
 source: "github.com/stripe/stripe-java/issues/251 for the tokens, isaacsanders/omniauth-stripe-connect/issues/23 for the code that was used (2026-12-17)"
+# Only the answer to a revocation needs these; see TestStripeSaysThatAMerchantHasLeft.
+idle: [error_description_field, terminal_errors]
 exchanged:
   body: |
     {
