@@ -151,7 +151,7 @@ var importRules = []importRule{
 	{folder: "actors", never: actorsNever},
 	{folder: "actors/reports", ours: []string{"internal/model", "actors/policy"}, never: actorsNever},
 	{folder: "actors/narrow", ours: []string{"internal/model", "internal/time/retry", "internal/catalog", "internal/integration", "actors/policy", "actors/protocol", "actors/reports"}, never: actorsNever},
-	{folder: "actors/revocation", ours: []string{"internal/model", "internal/time/retry", "internal/catalog", "internal/integration", "actors/admission", "actors/health", "actors/imports", "actors/policy", "actors/protocol", "actors/schedule"}, never: actorsNever},
+	{folder: "actors/revocation", ours: []string{"internal/model", "internal/time/instant", "internal/time/retry", "internal/catalog", "internal/integration", "actors/admission", "actors/health", "actors/imports", "actors/policy", "actors/protocol", "actors/schedule"}, never: actorsNever},
 	{folder: "internal/oauth/mcp", ours: []string{"internal/model", "internal/time/retry", "internal/catalog", "internal/oauth", "internal/integration", "internal/registry"}, never: []string{pebble, raft, memberlist}},
 	{folder: "internal/oauth/grants", ours: []string{"internal/profile", "internal/model", "internal/catalog", "internal/apiauth", "internal/oauth", "internal/integration", "internal/registry"}, never: []string{pebble, raft, memberlist}},
 	{folder: "internal/integrationcheck", ours: []string{"wire", "internal/model", "internal/verdict", "internal/catalog", "internal/oauth", "internal/integration", "internal/registry"}, never: []string{pebble, raft, memberlist}},
