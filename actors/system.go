@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -266,7 +267,18 @@ func newActorSystem() *actor.ActorSystem {
 		return slog.New(slog.DiscardHandler)
 	}))
 	system.EventStream = eventstream.NewEventStream()
+	shrinkRegistry(system.ProcessRegistry.LocalPIDs)
 	return system
+}
+
+// shrinkRegistry leaves one of the library's 1,024 buckets of actors, each of which has 32 maps with their locks.
+// Every garbage collection would visit them all, and callers wait while it does.
+func shrinkRegistry(registry *actor.SliceMap) {
+	buckets := registry.LocalPIDs
+	registry.LocalPIDs = slices.Clone(buckets[:1])
+	for _, bucket := range buckets[1:] {
+		bucket.IterCb(buckets[0].Set)
+	}
 }
 
 // sweepsPerIdle is how often the System looks for idle actors in the time after which they

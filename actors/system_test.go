@@ -22,3 +22,15 @@ func TestUndeliverableMessagesLeaveNoGoroutine(t *testing.T) {
 		system.Shutdown()
 	})
 }
+
+func TestShrunkRegistryKeepsTheLibrarysProcesses(t *testing.T) {
+	registry := newActorSystem().ProcessRegistry
+	if n := len(registry.LocalPIDs.LocalPIDs); n != 1 {
+		t.Errorf("the registry has %d buckets, want 1", n)
+	}
+	for _, id := range []string{"deadletter", "eventstream"} {
+		if _, found := registry.GetLocal(id); !found {
+			t.Errorf("the process %q is missing", id)
+		}
+	}
+}
