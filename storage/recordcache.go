@@ -48,7 +48,7 @@ func (g *Group) CachedAccount(ref model.Ref) (a *model.Account, hit bool, err er
 		return nil, hit, err
 	}
 	if len(r.data) <= maxDecodedBytes {
-		c.unlessWrittenSince(writesBefore, func() { slot.Store(d) })
+		c.offerDecoded(writesBefore, slot, d)
 	}
 	return &d.account, hit, nil
 }
@@ -77,6 +77,18 @@ func (c *recordCache) unlessWrittenSince(finished uint64, keep func()) {
 	defer c.mu.Unlock()
 	if c.finished.Load() == finished {
 		keep()
+	}
+}
+
+// offerDecoded is like [recordCache.unlessWrittenSince] for a decoded record, but never waits. Decoding the record
+// again takes microseconds, whereas a writer may have to assist the garbage collector while it holds the mutex.
+func (c *recordCache) offerDecoded(finished uint64, slot *atomic.Pointer[decodedRecord], d *decodedRecord) {
+	if !c.mu.TryLock() {
+		return
+	}
+	defer c.mu.Unlock()
+	if c.finished.Load() == finished {
+		slot.Store(d)
 	}
 }
 

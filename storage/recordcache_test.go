@@ -10,6 +10,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/grantd/grantd/internal/cache"
 	"github.com/grantd/grantd/internal/model"
@@ -153,6 +154,21 @@ func TestOnlyWrittenAccountsBypassTheCacheDuringAWrite(t *testing.T) {
 }
 
 // The manual's sizing relies on the bytes of a cached account.
+func TestCacheHitDoesNotWaitForAWriter(t *testing.T) {
+	g := openCached(t, cache.DefaultBytes).Group(1)
+	rewrite(t, g, 1, account(ref(1), t0))
+	g.records.mu.Lock()
+	release := time.AfterFunc(10*time.Second, g.records.mu.Unlock)
+	_, hit, err := g.CachedAccount(ref(1))
+	if !release.Stop() {
+		t.Fatal("the read waited for the writer")
+	}
+	g.records.mu.Unlock()
+	if err != nil || !hit {
+		t.Errorf("hit = %v, %v; want a hit", hit, err)
+	}
+}
+
 func TestCacheHoldsOneOfTheTwoTokens(t *testing.T) {
 	db := openCached(t, cache.DefaultBytes)
 	rewrite(t, db.Group(1), 1, withLongTokens())
