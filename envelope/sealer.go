@@ -39,7 +39,8 @@ func (s *Sealer) Seal(ctx context.Context, label model.Label, secret model.Secre
 	if err != nil {
 		return nil, err
 	}
-	sealed, err := o.aead.Encrypt([]byte(secret.Reveal()), fieldData(label))
+	plain := secret.Reveal() // Encrypt only reads it, so it needs no copy.
+	sealed, err := o.aead.Encrypt(unsafe.Slice(unsafe.StringData(plain), len(plain)), fieldData(label))
 	if err != nil {
 		return nil, fmt.Errorf("seal %s of %s/%s: %w", label.Field, label.Tenant, label.Account, err)
 	}
