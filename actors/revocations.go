@@ -112,7 +112,12 @@ func (r revokerAccounts) IdentifyGrant(ctx context.Context, rec *model.Account) 
 		return false
 	}
 	found, _ := sys.findPerson(ctx, accountLookup{rec: rec})
-	rec.Grant.ID, rec.Grant.SecondID = found.ID, found.SecondID
+	if len(found.ID) > 0 {
+		d := r.shard.draftOf(rec)
+		d.LearnPerson(&found, false)
+		rec.Grant = d.After.Grant
+		return false
+	}
 	return found.PersonIncomplete && canBeAsked(in) && rec.CanServe(0, time.Now())
 }
 

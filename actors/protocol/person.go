@@ -26,11 +26,22 @@ const PersonWait = 6 * time.Hour
 
 // AwaitsPerson reports whether a new account lacks the id of its grant because the provider has not answered yet.
 func AwaitsPerson(rec *model.Account, now time.Time) bool {
-	if len(rec.Grant.ID) > 0 || !canLearnPerson(rec) || now.Sub(rec.CreatedAt) >= PersonWait {
+	if !canLearnPerson(rec) || now.Sub(rec.CreatedAt) >= PersonWait || KnowsGrant(rec) {
 		return false
 	}
 	p := rec.Grant.Identity.PersonOf(rec.Imports.Hash)
 	return p.Incomplete || p.Lookups == 0
+}
+
+// KnowsGrant reports whether a record has the id of its present grant. If the request for a new credential's person has
+// failed, the record still has the id of the grant before, which may be another person's.
+func KnowsGrant(rec *model.Account) bool {
+	if len(rec.Grant.ID) == 0 {
+		return false
+	}
+	p := rec.Grant.Identity.PersonOf(rec.Imports.Hash)
+	isUnverified := rec.Credential.Authorised && p.Lookups == 0 && rec.Grant.Identity.Person().Known()
+	return p.Known() || !p.Incomplete && !isUnverified
 }
 
 func canLearnPerson(rec *model.Account) bool {

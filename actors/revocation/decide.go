@@ -1,8 +1,10 @@
 package revocation
 
 import (
+	"github.com/grantd/grantd/actors/protocol"
 	"github.com/grantd/grantd/internal/model"
 )
+
 
 // Many providers have one grant for a person and a client, and few say how far a revocation reaches. So a grant is
 // revoked only if the facts show that nobody else uses it (I9), or if the caller spares nobody.
@@ -48,7 +50,7 @@ func decide(f *facts) decision {
 	case f.others.areUnknown:
 		d.action = wait
 		d.reason = model.DelayHoldersUnknown
-	case f.others.mayIncludeUnidentified && len(f.Account.Grant.ID) == 0:
+	case f.others.mayIncludeUnidentified && !protocol.KnowsGrant(&f.Account):
 		d = decision{action: wait, reason: model.DelayOwnPerson, revealsOthers: true}
 	case f.others.mayIncludeUnidentified:
 		d = decision{action: wait, reason: model.DelayUnidentified, revealsOthers: true}

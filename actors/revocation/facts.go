@@ -100,8 +100,9 @@ func (r *Revoker) findUnidentified(ctx context.Context, f *facts) {
 		return
 	}
 	a := &f.Account
-	consentFailedToAsk := f.Origin != model.OriginMoved && a.Grant.Identity.Person().Incomplete
-	needsLookup := len(a.Grant.ID) == 0 && (f.isUndeferredDisconnect() || consentFailedToAsk)
+	hasEarlierID := len(a.Grant.ID) > 0
+	consentFailedToAsk := f.Origin != model.OriginMoved && (hasEarlierID || a.Grant.Identity.Person().Incomplete)
+	needsLookup := !protocol.KnowsGrant(a) && (f.isUndeferredDisconnect() || consentFailedToAsk)
 	mayLearn := needsLookup && r.cfg.Accounts.IdentifyGrant(ctx, a)
 
 	in := r.integration(a.Integration)
@@ -110,7 +111,7 @@ func (r *Revoker) findUnidentified(ctx context.Context, f *facts) {
 	switch {
 	case !canRevoke(in), len(a.Grant.ID) == 0 && !mayLearn:
 		return
-	case len(a.Grant.ID) == 0:
+	case mayLearn:
 		waiting = model.WaitingGrantQuery{AllOf: a.Integration}
 		hasAccount = r.cfg.Accounts.HasPossibleHolder
 	}

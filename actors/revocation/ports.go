@@ -55,7 +55,7 @@ type Accounts interface {
 	// Holders counts the active accounts of all shards that hold a grant. If the query says so, each shard calls
 	// [Revoker.ResumeGrant] before it answers.
 	Holders(ctx context.Context, q model.GrantQuery) (int, error)
-	// IdentifyGrant sets the ids of the grant in a record that has none, if a lookup finds them. It stores nothing.
+	// IdentifyGrant sets the ids of the grant in a record that does not know them, if a lookup finds them. It stores nothing.
 	// mayLearn is true if the lookup has failed, and a later one may succeed.
 	IdentifyGrant(ctx context.Context, rec *model.Account) (mayLearn bool)
 	// HasUnidentified reports whether an account that still awaits its person could share a grant.

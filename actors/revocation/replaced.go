@@ -133,7 +133,8 @@ func (r *Revoker) keep(d *protocol.Draft, grant model.Account, mayBeEarly bool) 
 
 // revocationCovers reports whether a revocation of the grant of a also revokes that of b.
 func (r *Revoker) revocationCovers(a, b *model.Account) bool {
-	return sameGrantID(a, b) && r.integration(a.Integration).Entry.RevocationRevokes == catalog.RevokesGrant
+	isSame := sameGrantID(a, b) && protocol.KnowsGrant(a) && protocol.KnowsGrant(b)
+	return isSame && r.integration(a.Integration).Entry.RevocationRevokes == catalog.RevokesGrant
 }
 
 // mayBeAlive reports whether the grant of a connected account may still work.
