@@ -28,7 +28,7 @@ type AccountRevocations struct {
 
 // GrantRevocation describes what has become of one grant that an account has given up.
 type GrantRevocation struct {
-	// How the account gave the grant up. Later versions can add values.
+	// How the account gave the grant up: `disconnect`, `replaced`, `moved` or `discarded`. Later versions can add values.
 	Origin string `json:"origin,omitempty"`
 	// The integration to which the grant was given.
 	Integration string `json:"integration,omitempty"`

@@ -195,6 +195,14 @@ groups:
           summary: 'Scheduled backups have failed for {{ $value | humanizeDuration }}'
           runbook: docs/monitoring.md#backups-fail
 
+      - alert: GrantdRevocationsDelayed
+        expr: max by (integration) (grantd_findings{check="revocations"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Revocations of {{ $labels.integration }} fail or wait, and grantd gives them up after a day'
+          runbook: docs/monitoring.md#revocations-are-delayed
+
       - alert: GrantdErasureStuck
         expr: max(grantd_findings{check="erasure"}) > 0
         for: 30m

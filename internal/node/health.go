@@ -57,6 +57,17 @@ func (f healthCluster) Reports(ctx context.Context) (all []health.Report, silent
 	return all, silent
 }
 
+// delaysTimeout bounds how long a shard without a leader delays the status.
+const delaysTimeout = time.Second
+
+// revocationDelays returns what the shards' leaders report in time. Other findings are about those that do not answer.
+func (f healthCluster) revocationDelays(ctx context.Context) []model.RevocationDelay {
+	ctx, cancel := context.WithTimeout(ctx, delaysTimeout)
+	defer cancel()
+	delays, _ := f.core.Revocations.Delays(ctx, model.RevocationQuery{})
+	return delays
+}
+
 func (f healthCluster) outages(ctx context.Context) map[string]apioutage.Outage {
 	reports, _ := f.Reports(ctx)
 	return health.APIOutages(reports, time.Now())
@@ -181,6 +192,9 @@ func (f healthCluster) facts(ctx context.Context, tenant string) (facts health.F
 	}
 	var asking sync.WaitGroup
 	asking.Go(func() { facts.Reports, silent = f.Reports(ctx) })
+	if tenant == wire.All {
+		asking.Go(func() { facts.RevocationDelays = f.revocationDelays(ctx) })
+	}
 	st := f.core.Member.Status(ctx)
 	asking.Wait()
 	for _, n := range st.Nodes {

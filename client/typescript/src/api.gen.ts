@@ -1595,7 +1595,7 @@ export type FleetStatus = {
 
 /** What has become of one grant that an account has given up. */
 export type GrantRevocation = {
-  /** How the account gave the grant up. Later versions can add values. */
+  /** How the account gave the grant up: `disconnect`, `replaced`, `moved` or `discarded`. Later versions can add values. */
   origin?: string
   /** The integration to which the grant was given. */
   integration?: string

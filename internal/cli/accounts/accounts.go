@@ -193,7 +193,7 @@ func Print(in *command.Input, asJSON bool, a wire.Account) error {
 	if a.User != "" || len(a.Labels) > 0 {
 		rows = append(rows, []string{"user", a.User}, []string{"labels", pairs(a.Labels)})
 	}
-	return output.Show(in.Stdout, asJSON, a, slices.Concat(rows, profileRows(a), connectionRows(a.ConnectionLog))...)
+	return output.Show(in.Stdout, asJSON, a, slices.Concat(rows, profileRows(a), revocationRows(a.Revocations), connectionRows(a.ConnectionLog))...)
 }
 
 func callFailureLine(f wire.CallFailure) string {

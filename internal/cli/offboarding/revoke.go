@@ -200,6 +200,8 @@ func (o *revokeFlags) carryOut(ctx context.Context, in *command.Input, c *client
 func (o *revokeFlags) await(ctx context.Context, in *command.Input, c *client.Client, r wire.Revocation, total int) (stage string, err error) {
 	bar := in.Progress()
 	defer bar.Stop()
+	delays := newDelayPrinter(in.Stderr, bar)
+	defer delays.finish()
 	stage = r.Stage
 	err = followFor(ctx, o.wait, func(ctx context.Context) (bool, error) {
 		now, err := c.Revocation(ctx, r.ID)
@@ -207,6 +209,7 @@ func (o *revokeFlags) await(ctx context.Context, in *command.Input, c *client.Cl
 			return false, unlessNew(err)
 		}
 		stage = now.Stage
+		delays.update(now.Delays)
 		bar.Set(progressOf(stage, now.Accounts, now.Grants, total))
 		return stage == wire.StageDone || o.files.quiet && stage != wire.StageDisconnecting, nil
 	})
@@ -263,7 +266,16 @@ func revokeStatus() command.Command {
 			for _, r := range list.Revocations {
 				t.Row(r.ID, output.Time(r.AskedAt), r.AskedBy, r.Tenant, r.Integration, r.Stage, strconv.Itoa(r.Accounts), counts(r.Grants))
 			}
-			return t.Flush()
+			if err := t.Flush(); err != nil {
+				return err
+			}
+			for _, r := range list.Revocations { // Standard output keeps one line for each revocation.
+				if len(r.Delays) > 0 {
+					fmt.Fprintf(in.Stderr, "\nRevocation %s:\n", output.Plain(r.ID))
+					printDelays(in.Stderr, r.Delays...)
+				}
+			}
+			return nil
 		},
 	}
 }

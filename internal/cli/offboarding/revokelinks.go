@@ -20,6 +20,7 @@ import (
 	"github.com/grantd/grantd/internal/cli/command/outfile"
 	"github.com/grantd/grantd/internal/cli/command/output"
 	"github.com/grantd/grantd/internal/input/textfile"
+	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -165,6 +166,7 @@ func (f *linksFile) link(ctx context.Context, c *client.Client, g wire.RevokedGr
 	if g.Outcome == wire.GrantPending {
 		return nil, errWaits
 	}
+	waitsForOtherGrant := false
 	err = command.Follow(ctx, command.PollPauseMin, command.PollPauseMax, func() (over bool, err error) {
 		a, err := c.Account(ctx, g.Account)
 		switch {
@@ -173,6 +175,9 @@ func (f *linksFile) link(ctx context.Context, c *client.Client, g wire.RevokedGr
 		case err != nil:
 			return false, err
 		case a.State != wire.StateDisconnected || a.Type != wire.TypeOAuth2:
+			return true, nil
+		case otherGrantsOf(g)[string(model.OtherPending)] > 0:
+			waitsForOtherGrant = true
 			return true, nil
 		}
 		// A link that is older than the disconnect was used. The file has times in whole seconds.
@@ -183,6 +188,9 @@ func (f *linksFile) link(ctx context.Context, c *client.Client, g wire.RevokedGr
 		row = []string{cell(g.Account), l.URL.Reveal(), output.Time(l.ExpiresAt)} // the file is for them
 		return err == nil, err
 	})
+	if waitsForOtherGrant {
+		return nil, errWaits
+	}
 	return row, err
 }
 

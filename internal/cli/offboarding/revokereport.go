@@ -3,13 +3,10 @@ package offboarding
 import (
 	"bytes"
 	"context"
-	"encoding/csv"
 	"flag"
 	"fmt"
 	"io"
-	"maps"
 	"os"
-	"slices"
 	"strings"
 
 	"github.com/grantd/grantd/client"
@@ -19,7 +16,6 @@ import (
 	"github.com/grantd/grantd/internal/cli/command/outfile"
 	"github.com/grantd/grantd/internal/cli/command/output"
 	"github.com/grantd/grantd/internal/input/textfile"
-	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -77,7 +73,7 @@ func (f *reportFiles) write(ctx context.Context, in *command.Input, c *client.Cl
 	if err := f.writeReport(signed.Bytes(), report); err != nil {
 		return false, err
 	}
-	all = report.Totals[wire.GrantPending] == 0
+	all = !hasPending(report)
 	if f.links != "" {
 		links, err := openLinks(f.links)
 		if err == nil {
@@ -87,49 +83,7 @@ func (f *reportFiles) write(ctx context.Context, in *command.Input, c *client.Cl
 			return false, err
 		}
 	}
-	if len(report.Grants) == 0 {
-		in.Warn([]string{"no account is in the report; it leaves out deleted tenants and users, and upper and lower case matter in the names of tenants and integrations"})
-	}
-	t := output.NewTable(in.Stdout, "OUTCOME", "GRANTS", "")
-	totals, replaced := maps.Clone(report.Totals), 0
-	for _, g := range report.Grants {
-		if wasReplaced(g) {
-			totals[g.Outcome]--
-			replaced++
-		}
-	}
-	for _, o := range outcomes {
-		if n := totals[o.code]; n > 0 {
-			t.Row(o.code, fmt.Sprint(n), meaning(o.code, f.quiet))
-		}
-	}
-	if replaced > 0 {
-		t.Row(wire.GrantKept, fmt.Sprint(replaced), keptByReplacing)
-	}
-	if err := t.Flush(); err != nil {
-		return false, err
-	}
-	warnOfOtherGrants(in, report)
-	if report.Totals[wire.GrantPending] > 0 && !f.quiet {
-		fmt.Fprintf(in.Stderr, "Some grants are not revoked yet. The cluster goes on, and asks each provider for a day; get a newer report with: grantd revoke report %s --report FILE\n", output.Plain(r.ID))
-	}
-	return all, nil
-}
-
-// warnOfOtherGrants says what may be left of the grants that were replaced or refused.
-func warnOfOtherGrants(in *command.Input, report wire.RevocationReport) {
-	counted := maps.Clone(report.OtherGrants)
-	delete(counted, string(model.OtherNotCounted))
-	if len(counted) > 0 {
-		fmt.Fprintf(in.Stderr, "Grants that were replaced or refused earlier: %s. Those that are not revoked may live on until the customer removes the app.\n", counts(counted))
-	}
-	uncounted := report.OtherGrants[string(model.OtherNotCounted)]
-	if report.OtherGrants == nil { // A node before 1.2.0 has written the report.
-		uncounted = report.Totals[wire.GrantRevoked]
-	}
-	if uncounted > 0 {
-		fmt.Fprintf(in.Stderr, "grantd has not counted the earlier grants of %s. Any that a reconnect had replaced may live on until the customer removes the app.\n", output.Count(uncounted, "account", "accounts"))
-	}
+	return all, printSummary(in, report, tableFormat{quiet: f.quiet})
 }
 
 func (f *reportFiles) writeReport(signed []byte, report wire.RevocationReport) error {
@@ -140,42 +94,7 @@ func (f *reportFiles) writeReport(signed []byte, report wire.RevocationReport) e
 	if err := os.WriteFile(name+".json", signed, 0o600); err != nil {
 		return err
 	}
-	return outfile.WriteCSV(name+".csv", reportRows(report, f.quiet))
-}
-
-// A grant is kept for one of two reasons. Tables that earlier releases wrote must still verify, so the
-// first text cannot change.
-const (
-	keptByDisconnect = "left alive by an earlier disconnect: the customer must remove the app there"
-	keptByReplacing  = "NOT revoked, because new credentials had replaced its tokens: the customer must remove the app there, and connect again"
-)
-
-func wasReplaced(g wire.RevokedGrant) bool {
-	return g.Outcome == wire.GrantKept && g.Reason == model.ReasonCredentialsReplaced
-}
-
-// outcomes says what the outcomes of grants mean, and what is left to do.
-var outcomes = []struct{ code, means string }{
-	{wire.GrantRevoked, "revoked by the provider"},
-	{wire.GrantRefused, "refused by the provider: the customer must remove the app there"},
-	{wire.GrantNoWay, "provider has no way: the customer must remove the app, or replace the key, there"},
-	{wire.GrantPending, "not revoked yet: the cluster goes on"},
-	{wire.GrantEnded, "had ended before"},
-	{wire.GrantKept, keptByDisconnect},
-	{wire.GrantUnknown, "connected again so long ago that the history does not say"},
-}
-
-// meaning explains an outcome in a cluster that is a quiet copy, or is none.
-func meaning(outcome string, quiet bool) string {
-	if quiet && outcome == wire.GrantPending {
-		return "not revoked: a quiet copy asks no provider"
-	}
-	for _, o := range outcomes {
-		if o.code == outcome {
-			return o.means
-		}
-	}
-	return ""
+	return outfile.WriteCSV(name+".csv", tableFormat{quiet: f.quiet}.rows(report))
 }
 
 // withOtherGrants adds a row if there are grants that were replaced or refused.
@@ -189,18 +108,6 @@ func withOtherGrants(others map[string]int, rows ...[]string) [][]string {
 func openReport(file []byte) (r wire.RevocationReport, by signature.Public, err error) {
 	by, err = signature.OpenJSON(file, signature.Revocation, &r)
 	return r, by, err
-}
-
-func reportRows(r wire.RevocationReport, quiet bool) [][]string {
-	rows := [][]string{{"account", "integration", "provider", "outcome", "means", "reason", "at", "help_url"}}
-	for _, g := range r.Grants {
-		means := meaning(g.Outcome, quiet)
-		if wasReplaced(g) {
-			means = keptByReplacing
-		}
-		rows = append(rows, []string{g.Account, g.Integration, g.Provider, g.Outcome, means, g.Reason, output.Time(g.At), g.HelpURL})
-	}
-	return rows
 }
 
 func revokeReport() command.Command {
@@ -219,6 +126,7 @@ func revokeReport() command.Command {
 				return err
 			}
 			files.quiet = r.Stage != wire.StageDone && warnIfQuiet(ctx, in, c)
+			printDelays(in.Stderr, r.Delays...)
 			all, err := files.write(ctx, in, c, r)
 			linksComplete := err == nil && all && files.links != ""
 			if linksComplete && r.Open {
@@ -285,28 +193,4 @@ func readFile(in *command.Input, path string) ([]byte, error) {
 		return nil, err
 	}
 	return textfile.Decode(text)
-}
-
-// sameTable checks a CSV file against the rows that a report has. The report does not say whether a
-// quiet copy made it, so both explanations of a pending grant are accepted.
-func sameTable(in *command.Input, path string, report wire.RevocationReport) error {
-	text, err := readFile(in, path)
-	if err != nil {
-		return err
-	}
-	got, err := csv.NewReader(bytes.NewReader(text)).ReadAll()
-	if err != nil {
-		return fmt.Errorf("%s: %w", path, err)
-	}
-	rows := reportRows(report, false)
-	quietRows := reportRows(report, true)
-	same := func(cell, want string) bool { return strings.TrimPrefix(cell, "'") == want }
-	for i := range max(len(got), len(rows)) {
-		inBoth := i < len(got) && i < len(rows)
-		matches := inBoth && (slices.EqualFunc(got[i], rows[i], same) || slices.EqualFunc(got[i], quietRows[i], same))
-		if !matches {
-			return fmt.Errorf("%s differs from the report in line %d", path, i+1)
-		}
-	}
-	return nil
 }

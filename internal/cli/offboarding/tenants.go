@@ -176,15 +176,18 @@ func (o *deleteFlags) follow(ctx context.Context, in *command.Input, target dele
 		return err
 	}
 	bar := in.Progress()
+	delays := newDelayPrinter(in.Stderr, bar)
 	err = followFor(ctx, o.wait, func(ctx context.Context) (bool, error) {
 		now, err := target.progress(ctx)
 		if err == nil {
 			d = now
+			delays.update(now.Delays)
 			bar.Set(progressOf(now.Stage, now.Accounts, now.Grants, now.Accounts))
 		}
 		waitsForTakeover := o.quiet && now.Stage == wire.StageRevoking && now.Grants[wire.GrantPending] > 0
 		return err == nil && (now.Stage == wire.StageDone || waitsForTakeover), err
 	})
+	delays.finish()
 	bar.Stop()
 	if err == nil && o.quiet && d.Stage == wire.StageRevoking {
 		return errors.New("the deletion is not complete, and goes on only after grantd takeover: " + counts(d.Grants))

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/grantd/grantd/internal/model"
 )
 
 // Facts are what the checks look at.
@@ -33,6 +35,8 @@ type Facts struct {
 	Rotating      []Rotating
 	// ExpiringSecrets are the client secrets that expire soon, or have expired.
 	ExpiringSecrets []ExpiringSecret
+	// RevocationDelays are those of all tenants, so [Facts.Scoped] drops them.
+	RevocationDelays []model.RevocationDelay
 	// ProviderNames has the name of each integration's provider.
 	ProviderNames map[string]string
 	// UsesKeys has the integrations whose accounts hold keys, and so never get tokens.
@@ -86,7 +90,7 @@ type Finding struct {
 // function, with a new value for Finding.Check, a section in docs/monitoring.md, an alert on the
 // metric grantd_findings in deploy/prometheus, and a row in internal/web/dashboard/findings.go.
 var checks = []func(*Facts) []Finding{
-	checkQuiet, checkQuorum, checkNodes, checkUnfit, checkHeld, checkHeldResources, checkDamage, checkVersions, checkMisconfigured, checkPaused, checkOutgoingProxy, checkProviders, checkCalls, checkAdoptions, checkHandBacks, checkIncidents, checkNeedsReauth, checkUnusable, checkCredentials, checkDisks, checkAuditLogs, checkCertificates, checkClientSecrets, checkLate, checkWebhooks, checkKEK, checkBackup, checkRotation, checkPurges, checkZones, checkEnding, checkEntries,
+	checkQuiet, checkQuorum, checkNodes, checkUnfit, checkHeld, checkHeldResources, checkDamage, checkVersions, checkMisconfigured, checkPaused, checkOutgoingProxy, checkProviders, checkCalls, checkRevocations, checkAdoptions, checkHandBacks, checkIncidents, checkNeedsReauth, checkUnusable, checkCredentials, checkDisks, checkAuditLogs, checkCertificates, checkClientSecrets, checkLate, checkWebhooks, checkKEK, checkBackup, checkRotation, checkPurges, checkZones, checkEnding, checkEntries,
 }
 
 // Check returns what needs a person, the most urgent first.

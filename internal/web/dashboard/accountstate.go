@@ -99,7 +99,7 @@ func (a accountFacts) notActive() status {
 		}
 		return s
 	case wire.StateDisconnected:
-		return status{Title: "Disconnected", Text: "Its credentials are destroyed. A new link connects the account again."}
+		return status{Title: "Disconnected", Text: "Callers no longer get its credentials. A new link connects the account again."}
 	case wire.StatePending:
 		return status{Title: "Not connected yet", Text: "The customer has not connected it."}
 	}

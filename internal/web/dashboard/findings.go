@@ -49,6 +49,7 @@ var wordings = map[string]func(evidence) finding{
 	"paused":        pausedFinding,
 	"provider":      providerFinding,
 	"calls":         callsFinding,
+	"revocations":   revocationsFinding,
 	"incident":      incidentFinding,
 	"late":          lateFinding,
 	"needs_reauth":  reauthFinding,

@@ -92,6 +92,8 @@ func TestEveryFindingHasATitleACauseAndAButton(t *testing.T) {
 		{cluster("disk"), "A disk is nearly full", "The text.", "Show the nodes"},
 		{cluster("certificate"), "A certificate must be replaced", "The text.", "Show the nodes"},
 		{cluster("audit_log_size"), "The audit log outgrows a disk", "The text.", "Show the nodes"},
+		{xero("revocations", wire.MisconfiguredClient, "invalid_client"), "Grants of xero are not revoked yet", "corrected client secret resumes", "Replace the secret"},
+		{xero("revocations", wire.DelayUnidentified, ""), "Grants of xero are not revoked yet", "The text.", "Show details"},
 		{cluster("erasure"), "Erased data stays in files", "The text.", "Show the nodes"},
 		{cluster("outgoing_proxy"), "The outgoing proxy fails", "The text.", "Show the nodes"},
 		{cluster("kek"), "A node would not survive a restart", "The text.", "Show the nodes"},

@@ -10,6 +10,7 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/input/clean"
+	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -199,6 +200,9 @@ func (b deletionBody) Outcomes() (all []outcome) {
 		if o.Grants = b.Grants[o.code]; o.Grants > 0 {
 			all = append(all, o)
 		}
+	}
+	if n := model.CountLiving(b.OtherGrants); n > 0 {
+		all = append(all, outcome{Look: "warn", Text: "Other grants and secrets that may still be valid", Grants: n})
 	}
 	return all
 }

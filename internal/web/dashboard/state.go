@@ -103,6 +103,10 @@ func (w way) status(in wire.Integration, st wire.Status) status {
 		f := lateFinding(evidence{Finding: found[0]})
 		return status{Look: f.Look, Mark: "late", Title: f.Title, Text: f.Cause}
 	}
+	if found := about(st, in.ID, "revocations"); len(found) > 0 {
+		f := revocationsFinding(evidence{Finding: found[0]})
+		return status{Look: f.Look, Mark: "revocations delayed", Title: f.Title, Text: sentence(found[0].Text) + " " + sentence(found[0].Do)}
+	}
 	accepted, ok := st.AcceptedAt[in.ID]
 	switch n := accountsOf(st, in.ID); {
 	case ok:

@@ -130,6 +130,7 @@ func (a *api) getAccount(req *request) error {
 	if in, ok := a.Registry.Integrations.Integration(account.Integration); ok {
 		shown.APIBaseURLs, shown.GitURL = proxy.Bases(in, &account.Account), proxy.GitBase(in, &account.Account)
 	}
+	shown.Revocations = req.revocationsOf(&account)
 	return req.json(http.StatusOK, shown)
 }
 

@@ -3,6 +3,7 @@ package httpapi
 import (
 	"bufio"
 	"cmp"
+	"context"
 	"net/http"
 	"slices"
 	"time"
@@ -84,8 +85,12 @@ func (a *api) listRevocations(req *request) error {
 		return err
 	}
 	list := wire.RevocationList{Revocations: []wire.Revocation{}}
+	ctx, cancel := context.WithTimeout(&req.ctx, revocationStateTimeout) // for all revocations together
+	defer cancel()
 	for _, j := range slices.Backward(all) {
-		list.Revocations = append(list.Revocations, revocationOf(j))
+		shown := revocationOf(j)
+		shown.Delays = req.delaysOf(ctx, j)
+		list.Revocations = append(list.Revocations, shown)
 	}
 	return req.json(http.StatusOK, list)
 }
@@ -96,7 +101,9 @@ func (a *api) getRevocation(req *request) error {
 	if err != nil {
 		return err
 	}
-	return req.json(http.StatusOK, revocationOf(j))
+	shown := revocationOf(j)
+	shown.Delays = req.delaysOf(&req.ctx, j)
+	return req.json(http.StatusOK, shown)
 }
 
 // closeRevocation answers POST /v1/revocations/{id}/close.
@@ -188,7 +195,9 @@ func (a *api) getTenantDeletion(req *request) error {
 	if err != nil {
 		return err
 	}
-	return req.json(http.StatusOK, deletionOf(j))
+	shown := deletionOf(j)
+	shown.Delays = req.delaysOf(&req.ctx, j)
+	return req.json(http.StatusOK, shown)
 }
 
 func (req *request) deletion(j jobs.Job) error {

@@ -109,6 +109,14 @@ type Offboarding interface {
 	DeleteUser(ctx context.Context, tenant, user, by string, again bool) (jobs.Job, error)
 }
 
+// Revocations asks the shards' leaders about the grants that grantd has given up. Methods may be called concurrently
+// and end with their context.
+type Revocations interface {
+	OfAccount(ctx context.Context, ref model.Ref) (model.AccountRevocations, error)
+	// Delays returns what the other leaders have said, together with an error, if one of them does not answer.
+	Delays(ctx context.Context, q model.RevocationQuery) ([]model.RevocationDelay, error)
+}
+
 // ErrNodeNeeded means that the cluster cannot spare a node that is to be drained.
 var ErrNodeNeeded = errors.New("too few nodes would remain in service")
 
@@ -197,6 +205,7 @@ type Deps struct {
 	// model.ErrOverloaded: the node makes other exports or backups.
 	Export      func(ctx context.Context, q model.ExportQuery, fn func(*model.UnsealedAccount) error) error
 	Offboarding Offboarding
+	Revocations Revocations
 	// Batches does the dashboard's work on many accounts.
 	Batches *batch.Runner
 	// Metrics answers GET /metrics.

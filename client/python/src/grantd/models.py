@@ -351,7 +351,8 @@ class GrantRevocation:
     """What has become of one grant that an account has given up."""
 
     origin: str | None = None
-    """How the account gave the grant up. Later versions can add values."""
+    """How the account gave the grant up: `disconnect`, `replaced`, `moved` or `discarded`. Later
+    versions can add values."""
     integration: str | None = None
     """The integration to which the grant was given."""
     outcome: str

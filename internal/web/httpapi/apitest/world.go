@@ -92,6 +92,8 @@ type World struct {
 	// Silent are the nodes that run and do not report.
 	Silent []string
 
+	Revocations FakeRevocations
+
 	// FeatureError is set to play a cluster with an older node.
 	FeatureError error
 }
@@ -216,7 +218,7 @@ func (w *World) New(reg prometheus.Registerer) http.Handler {
 		Grants: fakeGrants{}, MCP: fakeMCP{w.Registry.Integrations}, Events: w.Feed, Connect: w.FakeConnect, Deliveries: w.Deliveries,
 		DeliveryIDs: delivery.IDs{Cipher: envelope.Identifiers{Purpose: "delivery", Key: func(context.Context) (model.Secret, error) { return model.NewSecret("key"), nil }}},
 		Installs:    Installs(),
-		Audit:       w.Audit, SignIn: &w.People, Exchange: w.exchange,
+		Audit:       w.Audit, SignIn: &w.People, Exchange: w.exchange, Revocations: &w.Revocations,
 		Health: func(context.Context, string) (health.Facts, []string, error) {
 			gone := time.Date(2026, 3, 1, 3, 10, 0, 0, time.UTC)
 			f := health.Facts{
@@ -257,6 +259,9 @@ func (w *World) New(reg prometheus.Registerer) http.Handler {
 			Accounts: func() offboarding.Accounts { return w.FakeAccounts },
 			Jobs:     w.Registry.Jobs,
 			Signing:  w.Registry.Signing,
+			RevocationsOf: func(context.Context, model.Ref) (model.AccountRevocations, error) {
+				return model.AccountRevocations{}, errors.ErrUnsupported // The fake accounts have only a history.
+			},
 			Owned: offboarding.Owned{
 				Accountless:  w.Registry.Accountless,
 				Integrations: w.Registry.Integrations,
