@@ -13,6 +13,11 @@ import (
 	"github.com/grantd/grantd/internal/registry/index"
 )
 
+// HasLinks reports whether a user of a tenant has a link or a device authorization.
+func (c *Connect) HasLinks(tenant, user string) (bool, error) {
+	return c.links.Any([]string{index.Tenant(tenant)}, func(_ string, r *record) bool { return r.Tenant == tenant && r.User == user })
+}
+
 // DeleteLinks deletes the links and device authorizations of a tenant or, if user is not empty, of that user
 // of it. The grants that they hold are revoked. It runs on the node that leads the meta group.
 func (c *Connect) DeleteLinks(ctx context.Context, tenant, user string) error {

@@ -49,6 +49,11 @@ func (core *Core) isExchanging(ctx context.Context, tenant, user string) (bool, 
 // discards implements offboarding.Discards.
 type discards struct{ core *Core }
 
+// HasLinks implements offboarding.Discards.
+func (d discards) HasLinks(tenant, user string) (bool, error) {
+	return d.core.Connect.HasLinks(tenant, user)
+}
+
 // Discard implements offboarding.Discards. Links come first, because a grant that waits in one spares an install's.
 func (d discards) Discard(ctx context.Context, q model.RevocationQuery) (more bool, err error) {
 	linksErr := d.core.Connect.DiscardDropped(ctx, q)

@@ -155,3 +155,30 @@ func TestAReceiptCountsTheGrantsThatNoAccountGot(t *testing.T) {
 		}
 	}
 }
+
+func TestAUserWithoutAnAccountCanBeDeletedAgain(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		user   string
+		waits  time.Duration
+		starts bool
+	}{
+		"a link holds the user's grant":     {user: "ann", starts: true},
+		"only a revocation of it is left":   {user: "ann", waits: 2 * time.Hour, starts: true},
+		"a link holds another user's grant": {user: "bob"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withMarket(t, 1, "", func(t *testing.T, r *listing) {
+				_, err := r.backend().DeleteUser(t.Context(), "acme", "ann")
+				r.Must(err)
+				time.Sleep(time.Minute)
+				r.hold("acme", c.user)
+				failRevocations(r)
+				time.Sleep(c.waits)
+				if again, err := r.backend().DeleteUser(t.Context(), "acme", "ann"); err != nil || again.DoneAt.IsZero() != c.starts {
+					t.Errorf("the deletion is %s: %v", again.Stage, err)
+				}
+			})
+		})
+	}
+}

@@ -18,6 +18,8 @@ import (
 
 // Discards has the grants that no account gets, while their tokens are stored.
 type Discards interface {
+	// HasLinks reports whether a user of a tenant has a link, which may hold a grant or bring one.
+	HasLinks(tenant, user string) (bool, error)
 	// Discard disposes of the links and installs that a mass revocation has cancelled. It reports whether another call
 	// may find more.
 	Discard(ctx context.Context, q model.RevocationQuery) (more bool, err error)
@@ -59,6 +61,17 @@ func (o *Offboarding) countAccountless(ctx context.Context, j jobs.Job) (_ accou
 		}
 	}
 	return o.Owned.Accountless.Count(grantsOf(j), unfinished)
+}
+
+// hasAccountless reports whether the user of a deletion has a link, or a grant without an account that may be valid.
+func (o *Offboarding) hasAccountless(ctx context.Context, j jobs.Job) (bool, error) {
+	if o.Discards != nil {
+		if has, err := o.Discards.HasLinks(j.Tenant, j.User); has || err != nil {
+			return has, err
+		}
+	}
+	counts, err := o.countAccountless(ctx, j)
+	return len(counts) > 0, err
 }
 
 // closeAccountless puts the last counts into a deletion's record, and then erases the outcomes. It can be repeated.

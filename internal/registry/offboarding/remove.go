@@ -154,7 +154,7 @@ func (o *Offboarding) exists(ctx context.Context, tenant string) (bool, error) {
 	return len(page.Accounts) > 0, err
 }
 
-// userExists reports whether the user of a deletion has an exchange under way, an API key or an account.
+// userExists reports whether the user of a deletion has an exchange under way, an API key, a link, a grant or an account.
 func (o *Offboarding) userExists(ctx context.Context, j jobs.Job) (bool, error) {
 	if isExchanging, err := o.IsExchanging(ctx, j.Tenant, j.User); isExchanging || err != nil {
 		return isExchanging, err
@@ -163,6 +163,9 @@ func (o *Offboarding) userExists(ctx context.Context, j jobs.Job) (bool, error) 
 		if k.User == j.User {
 			return true, nil
 		}
+	}
+	if has, err := o.hasAccountless(ctx, j); has || err != nil {
+		return has, err
 	}
 	for page, err := range o.pages(ctx, j) {
 		if err != nil || len(page.Accounts) > 0 {
