@@ -51,6 +51,7 @@ func (r *rig) offboard(t *testing.T) (o *offboarding.Offboarding, stop func()) {
 		RevocationsOf: r.system.RevocationsOf,
 		Owned: offboarding.Owned{
 			Integrations: set.Integrations, APIKeys: set.Keys, Webhooks: set.Webhooks, Tenants: set.Tenants, ToolNames: set.ToolNames, Keysets: set.Keysets,
+			Accountless: set.Accountless,
 		},
 		DeleteLinks: func(context.Context, string, string) error { return nil },
 		Leads:       func() bool { return true }, Logger: slog.New(slog.NewTextHandler(testWriter{t}, nil)),

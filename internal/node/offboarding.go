@@ -63,18 +63,13 @@ func (d discards) Discard(ctx context.Context, q model.RevocationQuery) (more bo
 
 // Unfinished implements offboarding.Discards.
 func (d discards) Unfinished(ctx context.Context, q model.RevocationQuery) ([]model.AccountlessGrant, error) {
-	if err := d.core.Member.CatchUp(ctx); err != nil {
-		return nil, err
+	behindErr := d.core.Member.CatchUp(ctx)
+	dropped, droppedErr := d.core.intake.Dropped(ctx, q)
+	pending, pendingErr := d.core.Revocations.Accountless(ctx, q)
+	if behindErr == nil {
+		behindErr = d.core.Member.CatchUp(ctx)
 	}
-	dropped, err := d.core.intake.Dropped(ctx, q)
-	if err != nil {
-		return nil, err
-	}
-	pending, err := d.core.Revocations.Accountless(ctx, q)
-	if err != nil {
-		return nil, err
-	}
-	return append(dropped, pending...), d.core.Member.CatchUp(ctx)
+	return append(dropped, pending...), errors.Join(behindErr, droppedErr, pendingErr)
 }
 
 // tenantKeys implements offboarding.Keys.

@@ -95,6 +95,25 @@ func TestAReportListsTheGrantsThatNoAccountGot(t *testing.T) {
 	}
 }
 
+func TestAReportWithoutLeadersSaysThatItIsIncomplete(t *testing.T) {
+	t.Parallel()
+	withMarket(t, 3, "", func(t *testing.T, r *listing) {
+		r.browser().install("code=acme.1")
+		job, err := r.backend().StartRevocation(t.Context(), wire.NewRevocation{})
+		r.Must(err)
+		time.Sleep(5 * time.Second)
+		if got := r.report(job.ID).OtherGrants; !maps.Equal(got, map[string]int{"unclaimed": 1}) {
+			t.Errorf("with leaders: %v", got)
+		}
+		r.Kill("n2")
+		r.Kill("n3")
+		time.Sleep(5 * time.Second)
+		if got := r.report(job.ID).OtherGrants; !maps.Equal(got, map[string]int{"unclaimed": 1, "not_counted": 1}) {
+			t.Errorf("without leaders: %v", got)
+		}
+	})
+}
+
 func steps(all ...func(*listing)) []func(*listing) { return all }
 
 func failRevocations(r *listing) { r.market.revocationStatus.Store(http.StatusServiceUnavailable) }

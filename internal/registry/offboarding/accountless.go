@@ -3,6 +3,7 @@ package offboarding
 import (
 	"cmp"
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"time"
@@ -24,7 +25,7 @@ type Discards interface {
 	// may find more.
 	Discard(ctx context.Context, q model.RevocationQuery) (more bool, err error)
 	// Unfinished returns the grants in links and installs, and then those that are being revoked. When it returns, this
-	// node's copy of the registry has all outcomes that were recorded before.
+	// node's copy of the registry has all outcomes that were recorded before. With an error, it returns what it has found.
 	Unfinished(ctx context.Context, q model.RevocationQuery) ([]model.AccountlessGrant, error)
 }
 
@@ -51,16 +52,16 @@ func (o *Offboarding) discardCancelled(ctx context.Context, j jobs.Job) (more bo
 }
 
 // countAccountless counts a job's grants without an account that may be valid. Call it before the accounts are read.
+// With an error, the counts may be incomplete.
 func (o *Offboarding) countAccountless(ctx context.Context, j jobs.Job) (_ accountless.Counts, err error) {
 	ctx, cancel := context.WithTimeout(ctx, discardsTimeout)
 	defer cancel()
 	var unfinished []model.AccountlessGrant
 	if o.Discards != nil {
-		if unfinished, err = o.Discards.Unfinished(ctx, grantsOf(j)); err != nil {
-			return nil, err
-		}
+		unfinished, err = o.Discards.Unfinished(ctx, grantsOf(j))
 	}
-	return o.Owned.Accountless.Count(grantsOf(j), unfinished)
+	counts, notRead := o.Owned.Accountless.Count(grantsOf(j), unfinished)
+	return counts, errors.Join(err, notRead)
 }
 
 // hasAccountless reports whether the user of a deletion has a link, or a grant without an account that may be valid.

@@ -9,7 +9,6 @@ import (
 
 	"github.com/grantd/grantd/internal/audit/signature"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/registry/accountless"
 	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/wire"
 )
@@ -21,14 +20,10 @@ func (o *Offboarding) Report(ctx context.Context, j jobs.Job, to io.Writer) erro
 	if err != nil {
 		return err
 	}
-	withoutAccount, err := o.countAccountless(ctx, j)
-	if err != nil {
-		return err
-	}
-	return signature.StreamJSON(key, signature.Revocation, to, func(w io.Writer) error { return o.report(ctx, j, withoutAccount, w) })
+	return signature.StreamJSON(key, signature.Revocation, to, func(w io.Writer) error { return o.report(ctx, j, w) })
 }
 
-func (o *Offboarding) report(ctx context.Context, j jobs.Job, withoutAccount accountless.Counts, w io.Writer) error {
+func (o *Offboarding) report(ctx context.Context, j jobs.Job, w io.Writer) error {
 	head, err := json.Marshal(wire.RevocationReport{
 		Revocation: j.ID, Tenant: j.Tenant, Integration: j.Integration, AskedAt: wire.At(j.AskedAt), MadeAt: wire.At(time.Now()), Grants: []wire.RevokedGrant{},
 	})
@@ -40,7 +35,12 @@ func (o *Offboarding) report(ctx context.Context, j jobs.Job, withoutAccount acc
 		return err
 	}
 	totals, comma := make(map[string]int), ""
+	withoutAccount, err := o.countAccountless(ctx, j)
 	others := withoutAccount.Sum()
+	if err != nil { // The operator needs a report even while a shard has no leader.
+		o.Logger.Warn("a report may lack grants without an account; get it again later", "revocation", j.ID, "err", err)
+		others[string(model.OtherNotCounted)]++
+	}
 	reader := o.outcomesOf(j)
 	reader.acceptsReplicas = true
 	for page, err := range o.pages(ctx, j) {
