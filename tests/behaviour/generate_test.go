@@ -11,6 +11,7 @@ import (
 
 var (
 	personNames  = []string{"ada", "ada", "bob"}
+	tenantNames  = []string{"acme", "globex"}
 	accountNames = []string{"acme/a", "acme/b", "globex/a"}
 
 	// A kind that stands more often is drawn more often.

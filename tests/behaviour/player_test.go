@@ -48,6 +48,7 @@ type player struct {
 	nodes   []string
 	market  *stricttest.Market
 	judge   *judge
+	exit    *exitJudge
 	faults  faults
 	traffic traffic
 	// jars are the people's browsers.
@@ -78,6 +79,7 @@ type waitingInstall struct {
 func newPlayer(t *testing.T, s script) *player {
 	p := &player{t: t, script: s, nodes: []string{"n1"}, jars: map[string]http.CookieJar{}, wasSent: map[wire.Secret]bool{}, replies: map[int][]string{}}
 	p.judge = newJudge(p)
+	p.exit = newExitJudge(p)
 	return p
 }
 

@@ -82,6 +82,14 @@ var variantSettings = map[string]string{
 	"offline-access": `{"scopes_for_refresh":["offline_access"]}`,
 	"own-params":     `{"authorization_params":{"access_type":"offline"},"token_params":{"expiring":"1"},"account_chooser_params":{"prompt":"login"}}`,
 
+	// Revocations.
+	wayOut:            `{}`,
+	"unknown-reach":   `{"revocation_revokes":null,"revoke_replaced_grants":null}`,
+	"keeps-replaced":  `{"revoke_replaced_grants":null}`,
+	"further-secrets": `{"answer_secrets":{"user_token":"user_token"}}`,
+	"own-servers": `{"token_url":"https://{region}.market.test/token","revocation_url":"https://{region}.market.test/revoke",
+		"userinfo_url":"https://{region}.market.test/me","url_variables":{"region":"us"},"url_variable_patterns":{"region":"[a-z]+"}}`, // one for each tenant
+
 	// Shops.
 	"online-tokens": `{"token_params":{"requested_token_type":"online"},"subject_token_grant":{"signature":"HS256","claims":{"dest":"https://{shop}.market.test"},
 		"params":{"subject_token_type":"urn:ietf:params:oauth:token-type:id_token","requested_token_type":"offline"}}}`,
@@ -134,9 +142,13 @@ func (p *player) detailsOf(s scriptStep, owner string) stricttest.Details {
 	d := stricttest.Details{
 		Series: s.trait("series") + s.trait("region") + s.trait("token_type"), Omits: s.list("omits"),
 		Lifetime: s.duration("lifetime", 0), SubjectVaries: p.is("varying-sub"), IsRefused: s.has("invalid-code"), IsReusable: s.has("reusable"),
+		RepeatsTokens: s.has("same-tokens"), HasFurtherSecret: p.is("further-secrets") && s.kind != "import",
 		Fields: map[string]any{
 			"owner": "owner-" + owner, "member": cmp.Or(s.trait("member"), owner), "orgs": organisations, "token_type": cmp.Or(s.trait("token_type"), "Bearer"),
 		},
+	}
+	if p.is("own-servers") {
+		d.Series = s.tenant()
 	}
 	if s.integration() == "other" {
 		d.Client = otherClient

@@ -81,8 +81,10 @@ func (s scriptStep) String() string {
 	return strings.Join(strings.Fields(strings.Join(words, " ")), " ")
 }
 
-func (s scriptStep) tenant() string {
-	tenant, _, _ := strings.Cut(s.account, "/")
+func (s scriptStep) tenant() string { return tenantOf(s.account) }
+
+func tenantOf(account string) string {
+	tenant, _, _ := strings.Cut(account, "/")
 	return tenant
 }
 
@@ -102,16 +104,19 @@ var traitNames = []string{
 	"limited-key", // The API key sees only the step's account.
 
 	// What the provider answers; see [player.detailsOf].
-	"orgs", "member", "token_type", "omits", "lifetime", "series", "invalid-code", "reusable",
+	"orgs", "member", "token_type", "omits", "lifetime", "series", "invalid-code", "reusable", "same-tokens",
 
 	"browser", // Another person's browser opens the app.
 	"framed",  // The app opens in a frame, which the person leaves after this time.
 	"fault",   // See [faults].
+	"with",    // How revocations fail; see [stricttest.Failure].
 	"for",     // The length of a wait, a failure or a delay.
 }
 
 // unjudgedSteps are the kinds of steps whose effect the judge does not know.
-var unjudgedSteps = append([]string{"cancel", "choose", "edit", "delete-user", "delete-installs", "rotate-keys", "report-uninstall"}, callNames...)
+var unjudgedSteps = append([]string{
+	"cancel", "choose", "edit", "delete-user", "delete-installs", "rotate-keys", "report-uninstall", "revocations-fail",
+}, callNames...)
 
 func (s script) is(variant string) bool { return slices.Contains(s.variants, variant) }
 

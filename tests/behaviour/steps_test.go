@@ -19,6 +19,7 @@ import (
 
 func (p *player) do(i int, s scriptStep) {
 	ctx, api := p.t.Context(), p.backend(i)
+	defer p.exit.ended(i)
 	if s.has("fault") {
 		defer p.faults.begin(s)()
 	}
@@ -55,7 +56,7 @@ func (p *player) do(i int, s scriptStep) {
 	case "delete":
 		p.deleteTenant(i, s)
 	case "revoke-all":
-		p.revokeAll(i)
+		p.revokeAll(i, s)
 	case "restart":
 		p.grantd.Restart(p.at(i))
 	case "wait":
@@ -71,6 +72,9 @@ func (p *player) variables(s scriptStep) map[string]string {
 		if s.has(name) {
 			return map[string]string{name: s.trait(name)}
 		}
+	}
+	if p.is("own-servers") {
+		return map[string]string{"region": s.tenant()}
 	}
 	if p.mode != stricttest.Shops || p.judge.exists(s.account) {
 		return nil
@@ -134,6 +138,7 @@ func (p *player) link(r request, variables map[string]string) (waits bool) {
 	}
 	p.judge.answered(got)
 	if got.waits {
+		p.exit.stored(i)
 		p.replied(i, "waits")
 		push(&p.mu, &p.confirmations, confirmation{r, wire.Secret(arrived.Get("code"))})
 	}
@@ -206,6 +211,7 @@ func (p *player) install(i int, s scriptStep) {
 	}
 	if arrived := p.browse(i, s.browser(), http.MethodGet, address, nil); arrived.Has("install") {
 		p.judge.installed(i, arrived.Get("install"))
+		p.exit.stored(i)
 		p.replied(i, "install")
 		push(&p.mu, &p.installs, waitingInstall{arrived.Get("install"), i})
 	} else {
@@ -316,35 +322,10 @@ func (p *player) uninstall(i int, s scriptStep) {
 	p.must(err)
 }
 
-func (p *player) revokeAll(i int) {
-	job, err := p.backend(i).StartRevocation(p.t.Context(), wire.NewRevocation{Tenant: p.steps[i].tenant(), Integration: "market", Again: new(true)})
-	for tries := 0; tries < 300 && err == nil && job.Stage != wire.StageDone; tries++ {
-		p.grantd.Sleep(time.Second)
-		job, err = p.backend(i).Revocation(p.t.Context(), job.ID)
-	}
-}
-
 // deleteInstalls expires the installs that nobody has claimed.
 func (p *player) deleteInstalls() {
 	for _, install := range p.installs {
 		_ = p.backend(0).DeleteInstall(p.t.Context(), install.id) // It may have ended already.
-	}
-}
-
-func (p *player) deleteTenant(i int, s scriptStep) {
-	p.judge.noteProbes() // The deletion erases the histories that show them.
-	deletion, err := p.backend(i).DeleteTenant(p.t.Context(), s.tenant())
-	p.replied(i, replyOf(err))
-	for range 300 {
-		if err != nil {
-			return
-		}
-		if deletion.Stage == wire.StageDone {
-			p.judge.deleted(s.tenant())
-			return
-		}
-		p.grantd.Sleep(time.Second)
-		deletion, err = p.backend(i).TenantDeletion(p.t.Context(), s.tenant())
 	}
 }
 
@@ -376,8 +357,9 @@ func (p *player) doUnjudged(i int, s scriptStep) {
 		_, err := api.ChangeAccount(ctx, s.account, patch)
 		p.must(err)
 	case "delete-user":
-		_, err := api.DeleteUser(ctx, s.tenant(), s.trait("user"))
-		p.must(err)
+		p.deleteUser(i, s)
+	case "revocations-fail":
+		p.market.FailRevocations(s.person, cmp.Or(stricttest.Failure(s.trait("with")), stricttest.Unavailable), s.duration("for", 2*time.Minute))
 	case "delete-installs":
 		p.deleteInstalls()
 	case "report-uninstall":

@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -14,26 +15,36 @@ import (
 )
 
 var (
-	seedCount = flag.Uint64("seeds", 0, "how many random scripts a test plays; 0: its default")
-	firstSeed = flag.Uint64("first", quickSeeds+1, "the seed of the first random script")
-	nodeCount = flag.Int("nodes", 1, "the number of nodes in TestEveryWayIn, 1 or 3")
+	seedCount    = flag.Uint64("seeds", 0, "how many random scripts a test plays; 0: its default")
+	firstSeed    = flag.Uint64("first", quickSeeds+1, "the seed of the first random script")
+	nodeCount    = flag.Int("nodes", 1, "the number of nodes that play a judged script, 1 or 3")
+	givenScripts = flag.String("script", "", "the scripts for TestGivenScripts, one on each line")
 )
 
 // quickSeeds are enough to reach each mode of the provider.
 const quickSeeds = 8
 
 // TestEveryWayIn plays random scripts of all that can bring, change or remove a grant.
-func TestEveryWayIn(t *testing.T) { judgeSeeds(t, 1, quickSeeds) }
+func TestEveryWayIn(t *testing.T) { judgeSeeds(t, scriptOf, 1, quickSeeds) }
 
-func TestEveryWayInWithMoreSeeds(t *testing.T) { judgeSeeds(t, *firstSeed, cmp.Or(*seedCount, 32)) }
+func TestEveryWayInWithMoreSeeds(t *testing.T) {
+	judgeSeeds(t, scriptOf, *firstSeed, cmp.Or(*seedCount, 32))
+}
 
-func judgeSeeds(t *testing.T, first, count uint64) {
+// TestGivenScripts repeats the scripts that a failure has printed.
+func TestGivenScripts(t *testing.T) {
+	for text := range strings.Lines(*givenScripts) {
+		checkAndShrink(t, parseScript(t, text), func(s script) string { return playInBubble(t, s, *nodeCount) })
+	}
+}
+
+func judgeSeeds(t *testing.T, draw func(seed uint64) script, first, count uint64) {
 	nodetest.Long(t)
 	t.Parallel()
 	for seed := first; seed < first+count; seed++ {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			t.Parallel()
-			checkAndShrink(t, scriptOf(seed), func(s script) string { return playInBubble(t, s, *nodeCount) })
+			checkAndShrink(t, draw(seed), func(s script) string { return playInBubble(t, s, *nodeCount) })
 		})
 	}
 }
@@ -59,14 +70,15 @@ func play(t *testing.T, s script, nodes int) (broken string) {
 		}
 		running.Wait()
 		played := p.judge.steps
-		if broken = cmp.Or(p.judge.check(), p.checkOutcome(played)); broken != "" {
+		broken = p.judge.check()
+		if broken = cmp.Or(broken, p.exit.check(played, p.judge.accounts), p.checkOutcome(played)); broken != "" {
 			return broken + p.histories()
 		}
 	}
 	if s.steps[len(s.steps)-1].want != "" { // The script says how it ends.
 		return ""
 	}
-	if broken = p.judge.finish(); broken != "" {
+	if broken = cmp.Or(p.judge.finish(), p.exit.finish()); broken != "" {
 		broken += p.histories()
 	}
 	return broken

@@ -18,6 +18,10 @@ type Details struct {
 	SubjectVaries bool
 	// IsRefused makes the code invalid. IsReusable lets it bring several grants, like a session token.
 	IsRefused, IsReusable bool
+	// RepeatsTokens answers with the tokens of an earlier consent of the owner, if they are still valid.
+	RepeatsTokens bool
+	// HasFurtherSecret adds the field "user_token" to the tokens.
+	HasFurtherSecret bool
 }
 
 // Customize sets the details of the consent with a code.

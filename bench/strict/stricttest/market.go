@@ -53,6 +53,11 @@ type Grant struct {
 	// Invalidated is empty while the grant is valid. ReplacedBy is the code of the consent that has invalidated it.
 	Invalidated Cause
 	ReplacedBy  string
+	// RepeatedFor has the codes of later consents that have brought the same tokens.
+	RepeatedFor []string
+	// HasValidSecret is set while the grant's further secret works. Only an uninstall invalidates that.
+	HasValidSecret bool
+	Revocations
 
 	tokens   strict.Tokens
 	issuedAt time.Time
@@ -74,6 +79,7 @@ type Market struct {
 	isLost        map[string]bool
 	details       map[string]Details
 	identityFails time.Time
+	outage        outage
 }
 
 // MarketClient is the OAuth client of a [Market]. Its secret is MarketClient with "-secret".
@@ -99,7 +105,8 @@ func (m *Market) Issue(code string) (strict.Tokens, error) {
 	for _, g := range m.grants {
 		switch {
 		case g.Owner != owner || g.Invalidated != "" || !m.details[code].competesWith(m.details[g.Code]):
-		case m.mode == OneToken:
+		case m.mode == OneToken, m.details[code].RepeatsTokens && m.provider.TokenLive(g.tokens.RefreshToken):
+			g.RepeatedFor = append(g.RepeatedFor, code)
 			return g.tokens, nil
 		case m.mode == LatestOnly, m.mode == Shops:
 			m.invalidate(g, ByConsent)
@@ -110,7 +117,10 @@ func (m *Market) Issue(code string) (strict.Tokens, error) {
 	if m.mode == OneToken {
 		tokens.RefreshToken = model.Secret{}
 	}
-	m.grants = append(m.grants, &Grant{Name: tokens.Grant, Owner: owner, Scope: scope, Code: code, tokens: tokens, issuedAt: time.Now()})
+	m.grants = append(m.grants, &Grant{
+		Name: tokens.Grant, Owner: owner, Scope: scope, Code: code, HasValidSecret: m.details[code].HasFurtherSecret,
+		tokens: tokens, issuedAt: time.Now(),
+	})
 	return tokens, err
 }
 
@@ -128,6 +138,7 @@ func (m *Market) Uninstall(owner string) {
 	for _, g := range m.grants {
 		if g.Owner == owner {
 			m.invalidate(g, ByUninstall)
+			g.HasValidSecret = false
 		}
 	}
 }
@@ -230,7 +241,7 @@ func (m *Market) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case r.URL.Path == "/introspect":
 		m.identify(w, r.Form.Get("token"))
 	case r.URL.Path == "/revoke":
-		m.revoke(m.GrantOf(r.Form.Get("token")))
+		m.revoke(w, m.GrantOf(r.Form.Get("token")))
 	case r.URL.Path == "/device": // The scope stands for what the person is going to enter.
 		writeJSON(w, map[string]any{
 			"device_code": deviceCode(r.Form), "user_code": "ABCD", "verification_uri": "https://market.test/activate", "expires_in": 600, "interval": 1,
@@ -287,6 +298,9 @@ func (m *Market) consent(w http.ResponseWriter, code string) {
 		return
 	}
 	answer := map[string]any{"access_token": tokens.AccessToken.Reveal(), "token_type": "Bearer", "scope": strings.Join(tokens.Scopes, " ")}
+	if details.HasFurtherSecret {
+		answer["user_token"] = "user-token-of-" + m.GrantOf(tokens.AccessToken.Reveal()).Code
+	}
 	if m.mode != OneToken {
 		answer["refresh_token"] = tokens.RefreshToken.Reveal()
 		answer["expires_in"] = int(cmp.Or(details.Lifetime, tokens.ExpiresIn).Seconds())
@@ -327,17 +341,6 @@ func (m *Market) identify(w http.ResponseWriter, token string) {
 			answer["sub"] = fmt.Sprintf("%x", sha256.Sum256([]byte(token)))
 		}
 		writeJSON(w, details.edit(answer))
-	}
-}
-
-func (m *Market) revoke(named Grant) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	reachesAll := m.mode != Independent && named.Invalidated == ""
-	for _, g := range m.grants {
-		if g.Name == named.Name || reachesAll && g.Owner == named.Owner {
-			m.invalidate(g, ByRevocation)
-		}
 	}
 }
 
