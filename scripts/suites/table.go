@@ -101,7 +101,7 @@ var suites = []*suite{
 		tests: []pattern{
 			"tests/cluster:TestNodesAreUpgradedOneByOne", "tests/cluster:TestEveryRecordSurvivesMixedVersions",
 			"tests/cluster:TestEarlierNodeNeverGivesTheDefaultTokenForANarrowOne", "tests/cluster:TestAccountsOfAnEarlierReleaseGetTheirHolders",
-			"tests/released", "tests/behaviour:TestCompared*",
+			"tests/cluster:TestRevocationsSurviveAChangeOfVersion", "tests/released", "tests/behaviour:TestCompared*",
 		},
 	},
 }
