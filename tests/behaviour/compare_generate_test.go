@@ -54,6 +54,14 @@ func releasedScriptOf(seed uint64) script {
 	return s
 }
 
+// releasedWayOutOf returns the way out of a seed without the provider's failures, after which grantd retries at random times.
+func releasedWayOutOf(seed uint64) script {
+	s := wayOutOf(seed)
+	s.hasTinyCaches = false
+	s.steps = slices.DeleteFunc(s.steps, isKind("revocations-fail", "identity-fails"))
+	return s
+}
+
 func drawTraits(r *rand.Rand, s script, kind string) string {
 	traits := slices.DeleteFunc(strings.Fields(releasedTraits[kind]), func(string) bool { return r.IntN(8) > 0 })
 	if s.is("organisations") && slices.Contains([]string{"link", "install", "claim", "exchange", "device", "import"}, kind) {

@@ -124,6 +124,9 @@ func (r *recorder) serveProvider(w http.ResponseWriter, req *http.Request) {
 	body := r.peek(&req.Body)
 	isRetried := req.Method == http.MethodGet && r.p.market.IdentityFails()
 	r.p.market.ServeHTTP(w, req)
+	if req.URL.Path == "/revoke" && time.Now().Before(r.p.market.RevocationsFailUntil()) { // Its retries come at random times.
+		return
+	}
 	req.Header.Del("User-Agent") // It has the version.
 	bearer, _ := strings.CutPrefix(req.Header.Get("Authorization"), "Bearer ")
 	about := cmp.Or(req.Form.Get("refresh_token"), req.Form.Get("token"), req.Form.Get("grant_type"), bearer)

@@ -35,6 +35,12 @@ var comparedScripts = map[string]string{
 	"all calls for a revoked grant":          "independent; link ada acme/a; uninstall ada silent" + allCalls(),
 	"all calls for a disconnected account":   "one-grant; link ada acme/a; disconnect acme/a" + allCalls(),
 	"all calls for an API key":               "key-forms; link ada acme/a" + allCalls(),
+
+	"a revocation fails for a while":     "independent; link ada acme/a; revocations-fail for=3m; disconnect acme/a; wait for=30m",
+	"a revocation is refused":            "independent; link ada acme/a; revocations-fail with=invalid_request for=3m; disconnect acme/a; wait for=30m",
+	"a reconnect overtakes a revocation": "independent; link ada acme/a; revocations-fail for=4m; disconnect acme/a; link ada acme/a; wait for=30m",
+	"a reconnect has the forced grant":   "one-grant; link ada acme/a; revocations-fail for=4m; disconnect acme/a revoke=always; link ada acme/a; wait for=30m",
+	"a reconnect has the forced tokens":  "independent; link ada acme/a; revocations-fail for=4m; disconnect acme/a revoke=always; link ada acme/a same-tokens; wait for=30m",
 }
 
 // allCalls returns a step for each call. The account is handed back last, because grantd does not refresh it afterwards.
@@ -101,10 +107,15 @@ func newComparison(t *testing.T, earlier string, corrections []*correction) *com
 }
 
 func (c *comparison) playSeeds(t *testing.T, count uint64) {
+	c.playDrawn(t, "seed=", releasedScriptOf, count)
+	c.playDrawn(t, "way-out/seed=", releasedWayOutOf, count/2)
+}
+
+func (c *comparison) playDrawn(t *testing.T, prefix string, draw func(seed uint64) script, count uint64) {
 	for seed := *firstSeed; seed < *firstSeed+count; seed++ {
-		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
+		t.Run(fmt.Sprint(prefix, seed), func(t *testing.T) {
 			t.Parallel()
-			checkAndShrink(t, releasedScriptOf(seed), func(s script) string {
+			checkAndShrink(t, draw(seed), func(s script) string {
 				failure, _ := c.play(t, s)
 				return failure
 			})
