@@ -68,9 +68,11 @@ var knownWaysIn = map[string]string{
 	"an install expires":                                   "independent; install ada; wait; wait; claim acme/a",
 }
 
-func TestKnownWaysIn(t *testing.T) {
+func TestKnownWaysIn(t *testing.T) { judgeScripts(t, knownWaysIn) }
+
+func judgeScripts(t *testing.T, scripts map[string]string) {
 	t.Parallel()
-	for name, text := range knownWaysIn {
+	for name, text := range scripts {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			if broken := playInBubble(t, parseScript(t, text), 1); broken != "" {

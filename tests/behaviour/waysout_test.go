@@ -3,6 +3,8 @@ package behaviour
 import (
 	"cmp"
 	"testing"
+
+	"github.com/grantd/grantd/internal/node/nodetest"
 )
 
 // TestEveryWayOut plays random scripts in which grants are given up while the provider fails.
@@ -10,4 +12,23 @@ func TestEveryWayOut(t *testing.T) { judgeSeeds(t, wayOutOf, 1, uint64(len(exitP
 
 func TestEveryWayOutWithMoreSeeds(t *testing.T) {
 	judgeSeeds(t, wayOutOf, *firstSeed, cmp.Or(*seedCount, 32))
+}
+
+// knownWaysOut are scripts that random ones reach rarely or never.
+var knownWaysOut = map[string]string{
+	"a colleague reconnects during a failure":    "independent way-out; link ada acme/a; revocations-fail ada; disconnect acme/a; link bob acme/a allow_other_identity; revoke-all; delete acme/a",
+	"a report is read after a second disconnect": "one-grant way-out; link ada acme/a; revocations-fail ada; revoke-all; link bob acme/a allow_other_identity; disconnect acme/a",
+	"a person at another server is unknown":      "independent own-servers way-out; link ada acme/a; identity-fails for=5m; link bob globex/a; delete acme/a",
+	"a forced revocation meets new tokens":       "independent way-out; link ada acme/a; revocations-fail; disconnect acme/a revoke=always; link ada acme/a",
+	"a forced revocation meets the same tokens":  "independent way-out; link ada acme/a; revocations-fail; disconnect acme/a revoke=always; link ada acme/a same-tokens; wait",
+	"a forced revocation meets the same grant":   "one-grant way-out; link ada acme/a; revocations-fail; disconnect acme/a revoke=always; link ada acme/a; wait",
+	"an unnamed replaced grant is shared":        "independent way-out; link ada acme/b; identity-fails; link ada acme/a same-tokens; link ada acme/a; wait",
+	"a grant is spared for an install for long":  "one-token unknown-reach long-claims way-out; link ada acme/a; install ada; disconnect acme/a; wait for=50m; delete-installs; delete acme/a",
+	"a firewall blocks for most of a day":        "independent way-out; link ada acme/a; revocations-fail with=firewall for=21h; delete acme/a",
+	"the client is refused beyond the deadline":  "independent way-out; link ada acme/a; revocations-fail with=invalid_client for=48h; delete acme/a",
+}
+
+func TestKnownWaysOut(t *testing.T) {
+	nodetest.Long(t)
+	judgeScripts(t, knownWaysOut)
 }
