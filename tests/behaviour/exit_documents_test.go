@@ -162,8 +162,11 @@ func (e *exitJudge) unlisted(custodies []custody, counts ...map[string]int) stri
 			return "the further secret of " + describeGrant(g)
 		}
 		name := describeGrant(g)
-		if e.p.mode == stricttest.OneGrant { // All tokens of a person count as one grant.
+		switch e.p.mode {
+		case stricttest.OneGrant: // All tokens of a person count as one grant.
 			name = g.Owner + "'s grant"
+		case keyForms: // Entered keys are no grants, and one outcome stands for all keys of an account.
+			name = "the keys of " + c.account
 		}
 		if g.Invalidated == "" && !slices.Contains(valid, name) {
 			valid = append(valid, name)

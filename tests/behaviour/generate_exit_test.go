@@ -54,6 +54,9 @@ func wayOutOf(seed uint64) script {
 			g.variants = append(g.variants, variant)
 		}
 	}
+	if seed%7 == 1 {
+		g.variants = append(g.variants, "refuses-invalid")
+	}
 	g.repeatsTokens = (g.mode == stricttest.Independent || g.mode == stricttest.OneGrant) && g.oneIn(3)
 	kinds := g.drawKinds()
 	g.add("link")

@@ -20,6 +20,8 @@ type Details struct {
 	IsRefused, IsReusable bool
 	// RepeatsTokens answers with the tokens of an earlier consent of the owner, if they are still valid.
 	RepeatsTokens bool
+	// RefusesOnceInvalid answers the revocation of the invalid grant with invalid_client, as Stripe does.
+	RefusesOnceInvalid bool
 	// HasFurtherSecret adds the field "user_token" to the tokens.
 	HasFurtherSecret bool
 }

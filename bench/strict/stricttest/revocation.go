@@ -76,6 +76,11 @@ func (m *Market) revoke(w http.ResponseWriter, named Grant) {
 		m.failRevocation(w, named)
 		return
 	}
+	if named.Invalidated != "" && m.details[named.Code].RefusesOnceInvalid {
+		w.WriteHeader(http.StatusUnauthorized)
+		writeJSON(w, map[string]string{"error": "invalid_client", "error_description": "This application is not connected to " + named.Owner})
+		return
+	}
 	reachesAll := m.mode != Independent && named.Invalidated == ""
 	for _, g := range m.grants {
 		isReached := g.Name == named.Name || reachesAll && g.Owner == named.Owner
