@@ -106,8 +106,8 @@ servers:
 .PHONY: sim
 sim: ## simulate crashes at every write to the disk, and SEEDS random lives, from FIRST on, of a node, of clusters, of their copies and of customers
 	SIM_ALL=1 GRANTS=5000 SEEDS=$(SEEDS) FIRST=$(FIRST) $(GO) test -timeout 24h ./tests/sim
-	$(GO) test -count 1 -timeout 24h -run WithMoreSeeds ./tests/behaviour -first $(FIRST) -seeds $$((10 * $(SEEDS)))
-	$(GO) test -count 1 -timeout 24h -run WithMoreSeeds ./tests/behaviour -first $(FIRST) -seeds $$((10 * $(SEEDS))) -nodes 3
+	GOMEMLIMIT=1GiB $(GO) test -count 1 -timeout 24h -run WithMoreSeeds ./tests/behaviour -first $(FIRST) -seeds $$((10 * $(SEEDS)))
+	GOMEMLIMIT=1GiB $(GO) test -count 1 -timeout 24h -run WithMoreSeeds ./tests/behaviour -first $(FIRST) -seeds $$((10 * $(SEEDS))) -nodes 3
 
 .PHONY: chaos
 chaos: ## as root: break a cluster of real processes in every way, RUNS times; FAULT=killed
