@@ -76,6 +76,7 @@ func (in *installation) live(hour int) {
 	end := time.Now().Add(time.Hour)
 	for i := range in.visitors {
 		in.welcome(visitor(hour, i))
+		in.leaveUnconfirmed(visitor(hour, i))
 	}
 	in.reconnect(nodetest.Ref(hour % in.residents))
 	in.administer(hour)
@@ -117,10 +118,14 @@ func (in *installation) welcome(tenant string) {
 	in.use(api, mail)
 	in.use(in.API("n1", minted.Secret), imported)
 	in.ok(api.CreateLink(ctx, wire.NewLink{Tenant: tenant, Integration: nodetest.Integration}))
-	unconfirmed := wire.NewLink{Tenant: tenant, User: "ann", Integration: nodetest.Integration, ConfirmURL: nodetest.App + "/confirm"}
-	in.Invite(unconfirmed).Agree().Want("n1", connect.OutcomeDone)
 	in.ok(api.Accounts(ctx, client.AccountFilter{}))
 	in.ok(api.Events(ctx, client.EventFilter{}, 0, 10))
+}
+
+// leaveUnconfirmed brings a grant that no account gets.
+func (in *installation) leaveUnconfirmed(tenant string) {
+	unconfirmed := wire.NewLink{Tenant: tenant, User: "ann", Integration: nodetest.Integration, ConfirmURL: nodetest.App + "/confirm"}
+	in.Invite(unconfirmed).Agree().Want("n1", connect.OutcomeDone)
 }
 
 // reconnect has a customer disconnect an account, ignore a link, refuse a consent, and then connect twice.
