@@ -16,6 +16,9 @@ func TestEveryWayOutWithMoreSeeds(t *testing.T) {
 
 // knownWaysOut are scripts that random ones reach rarely or never.
 var knownWaysOut = map[string]string{
+	"a user is deleted beside the tenant":        "latest-only way-out further-secrets; link ada acme/b user=u; revocations-fail for=10m; delete acme/b; link bob acme/b; delete-user acme/b user=u",
+	"an account follows a cancelled link":        "independent way-out; link ada globex/a confirm_url; revocations-fail ada; revoke-all; link ada globex/a",
+	"a deleted user gets a new link":             "independent way-out; delete-user acme/b user=u; link ada acme/b user=u confirm_url; delete-user acme/b user=u",
 	"a colleague reconnects during a failure":    "independent way-out; link ada acme/a; revocations-fail ada; disconnect acme/a; link bob acme/a allow_other_identity; revoke-all; delete acme/a",
 	"a report is read after a second disconnect": "one-grant way-out; link ada acme/a; revocations-fail ada; revoke-all; link bob acme/a allow_other_identity; disconnect acme/a",
 	"a person at another server is unknown":      "independent own-servers way-out; link ada acme/a; identity-fails for=5m; link bob globex/a; delete acme/a",

@@ -35,7 +35,8 @@ func (o *outcome) countsAs(owner Owner) []model.OtherOutcome {
 // Counts counts the grants that may be valid, by their [model.OtherOutcome].
 type Counts map[Owner]map[string]int
 
-func (c Counts) add(owner Owner, name model.OtherOutcome, n int) {
+// Add adds grants, unless they are revoked.
+func (c Counts) Add(owner Owner, name model.OtherOutcome, n int) {
 	if name == model.OtherRevoked {
 		return
 	}
@@ -66,7 +67,7 @@ func (s Store) Count(q model.RevocationQuery, unfinished []model.AccountlessGran
 	}
 	count := func(owner Owner, o outcome) {
 		for _, name := range o.countsAs(owner) {
-			counts.add(owner, name, 1)
+			counts.Add(owner, name, 1)
 		}
 	}
 	selected := prefix
@@ -79,7 +80,7 @@ func (s Store) Count(q model.RevocationQuery, unfinished []model.AccountlessGran
 			return err
 		}
 		for name, n := range r.Earlier {
-			counts.add(r.Owner, model.OtherOutcome(name), n)
+			counts.Add(r.Owner, model.OtherOutcome(name), n)
 		}
 		for _, o := range r.Latest {
 			delete(unrecorded, o.ID)

@@ -86,6 +86,9 @@ func (o *Offboarding) closeAccountless(ctx context.Context, j jobs.Job) error {
 			return err
 		}
 	}
+	if j.User != "" && o.Jobs.IsClosing(j.Tenant) { // The tenant's deletion counts them too, and then erases them.
+		return nil
+	}
 	return o.Owned.Accountless.Erase(ctx, j.Tenant, j.User)
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/grantd/grantd/internal/audit/signature"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/accountless"
 	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/wire"
 )
@@ -47,7 +48,7 @@ func (o *Offboarding) report(ctx context.Context, j jobs.Job, w io.Writer) error
 		if err != nil {
 			return err
 		}
-		lines, err := reader.grants(ctx, page.Accounts, others)
+		lines, err := reader.grants(ctx, page.Accounts, others, withoutAccount)
 		if err != nil {
 			return err
 		}
@@ -75,7 +76,8 @@ func (o *Offboarding) report(ctx context.Context, j jobs.Job, w io.Writer) error
 }
 
 // grants describes what became of the grants of some accounts, in their order. It adds their other grants to others.
-func (r *outcomeReader) grants(ctx context.Context, accounts []model.AccountView, others map[string]int) (lines []wire.RevokedGrant, err error) {
+// An account that is newer than the job gets no line, so the grants that it counts are listed in withoutAccount.
+func (r *outcomeReader) grants(ctx context.Context, accounts []model.AccountView, others map[string]int, withoutAccount accountless.Counts) (lines []wire.RevokedGrant, err error) {
 	all := make(map[model.Ref]*accountOutcome, len(accounts))
 	for _, a := range accounts {
 		all[a.Ref] = new(accountOutcome)
@@ -89,6 +91,10 @@ func (r *outcomeReader) grants(ctx context.Context, accounts []model.AccountView
 		addCounts(others, out.others)
 		if out.Outcome != "" {
 			lines = append(lines, r.grant(a, out.RevocationStatus, out.others))
+			continue
+		}
+		for name, n := range out.others {
+			withoutAccount.Add(accountless.Owner{Tenant: a.Tenant, Integration: a.Integration}, model.OtherOutcome(name), n)
 		}
 	}
 	return lines, err

@@ -82,6 +82,7 @@ func (o *Offboarding) round(ctx context.Context, known map[string]*work) (next t
 		o.Logger.Error("jobs that end grants could not be read", "err", err)
 		return time.Now().Add(retryPause)
 	}
+	counting := findCountingDeletions(all)
 	running := make(map[string]bool)
 	defer maps.DeleteFunc(known, func(name string, _ *work) bool { return !running[name] })
 	for _, j := range all {
@@ -94,6 +95,9 @@ func (o *Offboarding) round(ctx context.Context, known map[string]*work) (next t
 		if w == nil {
 			w = &work{pace: rate.NewLimiter(rate.Limit(max(j.Rate, 1)), 1)}
 			known[name] = w
+		}
+		if counting.delays(j) {
+			w.next = time.Now().Add(retryPause)
 		}
 		if !time.Now().Before(w.next) {
 			w.next = time.Time{}
