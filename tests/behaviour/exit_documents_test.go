@@ -74,6 +74,12 @@ func (e *exitJudge) checkReceipt(j *job) string {
 		return fmt.Sprintf("omits %s: it has %v and the other grants %v", missing, receipt.Grants, receipt.OtherGrants)
 	}
 	j.isJudged = true
+	for _, other := range e.jobs { // A tenant's deletion erases the records of its users' deletions, and answers for their grants.
+		isOfItsUser := j.kind == "delete" && other.kind == "delete-user" && other.tenant() == j.tenant()
+		if isOfItsUser && e.p.stageOf(other) == string(wire.CodeNotFound) {
+			other.isJudged = true
+		}
+	}
 	e.custodies = slices.DeleteFunc(e.custodies, func(c custody) bool { // Later documents omit what was deleted.
 		return j.selects(c.account, c.user) && !e.p.judge.beganAt[c.step].After(receipt.DeletedAt.Time)
 	})
