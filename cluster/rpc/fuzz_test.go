@@ -76,6 +76,7 @@ func (nobody) PutAndTell(context.Context, string, uint64, []byte, []model.Event)
 func (nobody) Emit(context.Context, ...model.Event) error              { return nil }
 func (nobody) Delete(context.Context, string, uint64) error            { return model.ErrNotOwner }
 func (nobody) Status(context.Context, []uint16) ([]GroupStatus, error) { return nil, nil }
+func (nobody) IsWithdrawn(*access.Key) bool                            { return false }
 func (nobody) Current() bool                                           { return true }
 func (nobody) Authenticate(string) (*access.Key, bool) {
 	return &access.Key{ID: "k1", Tenant: wire.All, Integrations: []string{"", "github"}, Agent: "bot", Permissions: []string{wire.PermAdmin}}, true

@@ -103,6 +103,8 @@ type Snapshots interface {
 // key was right.
 type Keys interface {
 	Authenticate(presented string) (*access.Key, bool)
+	// IsWithdrawn reports whether a key was deleted, or its value withdrawn, since Authenticate returned it.
+	IsWithdrawn(key *access.Key) bool
 	// Current reports whether this node learns of revoked keys. While it does not, it
 	// accepts no key.
 	Current() bool

@@ -407,6 +407,8 @@ func (w *world) Status(_ context.Context, groups []uint16) ([]rpc.GroupStatus, e
 // keys are API keys by their text.
 type keys map[string]*access.Key
 
+func (k keys) IsWithdrawn(key *access.Key) bool { return k["withdrawn"] == key }
+
 func (k keys) Current() bool { return k["cut off"] == nil }
 
 func (k keys) Authenticate(presented string) (*access.Key, bool) {

@@ -41,13 +41,15 @@ func (v *Services) forService(ctx context.Context, name string, req *rpcpb.Reque
 // ones.
 var errHidden = &refusal{rpcpb.Code_CODE_NOT_FOUND, "nothing has this name, or the API key may not see it"}
 
+var errKeyNotValid = &refusal{rpcpb.Code_CODE_UNAUTHENTICATED, "the API key is missing or not valid here"}
+
 func (v *Services) withKey(ctx context.Context, name string, req *rpcpb.Request) (*rpcpb.Response, error) {
 	if v.Keys == nil || v.Routed == nil || v.Integration == nil || v.IncidentOf == nil || v.Profiles == nil || !v.Keys.Current() {
 		return nil, errNotReady
 	}
 	key, ok := v.Keys.Authenticate(string(req.GetApiKey()))
 	if !ok {
-		return nil, &refusal{rpcpb.Code_CODE_UNAUTHENTICATED, "the API key is missing or not valid here"}
+		return nil, errKeyNotValid
 	}
 	k, known := kindOf(req)
 	switch {
@@ -148,6 +150,9 @@ func (c caller) handOut(ctx context.Context, r *rpcpb.TokenRequest, asked model.
 		return nil, err
 	}
 	t, err := model.TokenFor(ctx, c.v.Routed, ref, asked)
+	if c.v.Keys.IsWithdrawn(c.key) { // The request may have waited for seconds (I12).
+		return nil, errKeyNotValid
+	}
 	if c.key.Agent != "" && err == nil {
 		err = c.v.Routed.NoteHandout(ctx, ref, model.Handout{Agent: c.key.Agent, Key: c.key.ID, Generation: t.Generation})
 	}

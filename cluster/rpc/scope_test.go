@@ -467,3 +467,16 @@ func TestListsOfServicesAreChecked(t *testing.T) {
 		}
 	})
 }
+
+func TestAKeyThatIsWithdrawnAfterItsAuthenticationGetsNoToken(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		v := newWorld().services()
+		v.Keys = keys{"withdrawn": everyKey["acme"], "admin": everyKey["admin"]}
+		r := newRig(t, rpc.RoleClient, v)
+		for key, want := range map[string]rpcpb.Code{"withdrawn": rpcpb.Code_CODE_UNAUTHENTICATED, "admin": rpcpb.Code_CODE_UNSPECIFIED} {
+			if got := r.answer(t, key, about["token"](&rpcpb.Ref{Tenant: "acme", Id: "crm"})).GetError().GetCode(); got != want {
+				t.Errorf("%s: got %v, want %v", key, got, want)
+			}
+		}
+	})
+}

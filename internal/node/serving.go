@@ -113,6 +113,11 @@ func (k apiKeys) Authenticate(presented string) (*access.Key, bool) {
 	return key, ok
 }
 
+// IsWithdrawn implements rpc.Keys.
+func (k apiKeys) IsWithdrawn(key *access.Key) bool {
+	return k.core.Registry.Keys.IsValueRevokedOrExpired(key)
+}
+
 // Current implements rpc.Keys.
 func (k apiKeys) Current() bool { return k.core.Member.Current() }
 

@@ -224,6 +224,7 @@ type forward struct {
 	listsTools bool
 	// lastCallFailed is from the default token, see [model.Token].
 	lastCallFailed bool
+	isKeyRefused   bool // see [WithKeyCheck]
 
 	status   int                // of the API's answer; 0: none yet
 	verdict  verdict.Verdict    // on that answer
@@ -283,7 +284,7 @@ func (p *Proxy) Serve(lookup context.Context, w http.ResponseWriter, r *http.Req
 
 // count reports the answer to a request, and the area that was used.
 func (p *Proxy) count(f *forward) {
-	if errors.Is(f.err, model.ErrInvalid) { // the request was not sent
+	if f.isKeyRefused || errors.Is(f.err, model.ErrInvalid) { // the request was not sent
 		return
 	}
 	integration := f.target.integration.ID

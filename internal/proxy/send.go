@@ -31,6 +31,10 @@ func (p *Proxy) RoundTrip(req *http.Request) (*http.Response, error) {
 // one, if it still has the body.
 func (p *Proxy) exchange(req *http.Request, f *forward) (*http.Response, error) {
 	for {
+		if err := checkKey(req.Context()); err != nil {
+			f.isKeyRefused = true
+			return nil, err
+		}
 		sent := time.Now()
 		res, err := p.send(req, f)
 		if err != nil {

@@ -53,13 +53,20 @@ func (k *Key) VersionIfRotated() int {
 	return k.Version()
 }
 
-// Makes returns the origin of what the key makes now.
-func (k *Key) Makes() Origin {
+// AsMaker identifies the stored key and the value behind k. The result has no time.
+func (k *Key) AsMaker() Maker {
 	root := cmp.Or(k.SessionOf, k.Root())
-	maker := Maker{Key: root.ID, Version: root.Version(), Replaced: root.ByPrevious, At: time.Now().UTC()}
+	maker := Maker{Key: root.ID, Version: root.Version(), Replaced: root.ByPrevious}
 	if root.Person == nil {
 		maker.KeyCreatedAt = root.CreatedAt
 	}
+	return maker
+}
+
+// Makes returns the origin of what the key makes now.
+func (k *Key) Makes() Origin {
+	root, maker := cmp.Or(k.SessionOf, k.Root()), k.AsMaker()
+	maker.At = time.Now().UTC()
 	origin := append(slices.Clone(root.Origin), maker)
 	if len(origin) > maxMakers {
 		return slices.Delete(origin, maxMakers/2, maxMakers/2+1)

@@ -132,7 +132,7 @@ func (st *Store) IsRevoked(m access.Maker) bool {
 
 // IsValueRevokedOrExpired is [Store.IsRevoked], except that an overlap that has run out counts too.
 func (st *Store) IsValueRevokedOrExpired(k *access.Key) bool {
-	m := k.Makes().Maker()
+	m := k.AsMaker()
 	stored, ok := st.KeyOf(m)
 	if !ok || st.IsRevoked(m) {
 		return st.IsRevoked(m)

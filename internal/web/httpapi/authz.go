@@ -32,7 +32,7 @@ func (a *api) authorization(req *request) error {
 	if err != nil {
 		return err
 	}
-	if err := req.noteHandout(ref, t); err != nil {
+	if err := req.approveHandout(ref, t); err != nil {
 		return err
 	}
 	req.took(ref, t.Generation)

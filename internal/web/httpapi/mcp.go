@@ -8,6 +8,7 @@ import (
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/mcpgateway"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/proxy"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/wire"
 )
@@ -32,6 +33,7 @@ func (a *api) serveMCP(req *request) error {
 	}
 	w, r, done := req.withoutDeadlines()
 	defer done()
+	r = r.WithContext(proxy.WithKeyCheck(r.Context(), req.recheckKey))
 	return a.Gateway.Serve(w, r, mcpCaller{req}, mcpgateway.Options{SearchOnly: tools == "search", NoElicitation: elicitation == "off"})
 }
 

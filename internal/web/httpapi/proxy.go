@@ -26,7 +26,7 @@ func (a *api) forward(req *request) error {
 	}
 	ctx, stop := req.untilKeyEnds(r.Context())
 	defer stop()
-	r = r.WithContext(ctx)
+	r = r.WithContext(proxy.WithKeyCheck(ctx, req.recheckKey))
 	account, path := splitAPIPath(r.URL.EscapedPath())
 	call := proxy.Call{Key: req.key, Ref: ref, Path: path, ProxyBaseURL: baseURL + strings.TrimSuffix(account, "/")}
 	pass := func() error {

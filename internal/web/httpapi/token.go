@@ -52,7 +52,7 @@ func (req *request) handOut(ref model.Ref, q tokenQuery) (shown wire.Token, err 
 	if err != nil {
 		return shown, err
 	}
-	if err := req.noteHandout(ref, t); err != nil {
+	if err := req.approveHandout(ref, t); err != nil {
 		return shown, err
 	}
 	req.tookToken(ref, t.Generation, asked.Narrowing)
@@ -66,8 +66,12 @@ func (req *request) handOut(ref model.Ref, q tokenQuery) (shown wire.Token, err 
 	return shown, err
 }
 
-// noteHandout notes in the account's history that an agent is about to get the token.
-func (req *request) noteHandout(ref model.Ref, t model.Token) error {
+// approveHandout must precede each answer with a token. It checks the caller's key again, and notes in the account's
+// history if an agent gets the token.
+func (req *request) approveHandout(ref model.Ref, t model.Token) error {
+	if err := req.recheckKey(); err != nil {
+		return err
+	}
 	if req.key.Agent == "" {
 		return nil
 	}

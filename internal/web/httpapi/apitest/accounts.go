@@ -34,6 +34,8 @@ type FakeAccounts struct {
 	Noted   []string     // the handouts
 	// ListTakes is how long a page of all tenants takes.
 	ListTakes time.Duration
+	// DuringWait is called before each token is returned, unless it is nil.
+	DuringWait func()
 }
 
 func (f *FakeAccounts) NoteCalls(context.Context, model.Ref, model.Calls) error { return nil }
@@ -66,6 +68,9 @@ func (r *Record) reread() *Record {
 }
 
 func (f *FakeAccounts) Token(_ context.Context, ref model.Ref, minTTL time.Duration) (model.Token, error) {
+	if f.DuringWait != nil {
+		f.DuringWait()
+	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	r, err := f.get(ref)

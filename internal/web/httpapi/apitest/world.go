@@ -149,6 +149,9 @@ func NewWorld(t testing.TB) *World {
 
 // noProviders is a transport that reaches no server.
 type noProviders struct {
+	// Handler answers the requests, unless it is nil.
+	Handler http.HandlerFunc
+
 	mu          sync.Mutex
 	credentials []string
 }
@@ -157,7 +160,14 @@ func (p *noProviders) RoundTrip(r *http.Request) (*http.Response, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.credentials = append(p.credentials, r.Header.Get("Authorization"))
-	return nil, io.EOF
+	if p.Handler == nil {
+		return nil, io.EOF
+	}
+	rec := httptest.NewRecorder()
+	p.Handler(rec, r)
+	res := rec.Result()
+	res.Request = r
+	return res, nil
 }
 
 // TakeCredentials returns the headers Authorization of the requests since its last call.
