@@ -41,6 +41,8 @@ type conn struct {
 	*net.TCPConn
 	listener *listener
 	active   atomic.Bool // the server has begun to read a request, and does not read the next one
+	hasRead  bool
+	unread   []byte // the rest of the first read
 }
 
 const (
