@@ -64,7 +64,8 @@ func (a *account) wait(w waiter) {
 	if a.exclusive.suspendsRefreshes || a.expectsFate() || a.waitsForRetry() {
 		return
 	}
-	if err := a.begin(health.Urgency{Urgent: true, Reported: w.refused}); err != nil {
+	urgency := health.Urgency{Urgent: true, Reported: w.refused, WaitsBriefly: w.wantsAccount || w.narrow != nil}
+	if err := a.begin(urgency); err != nil {
 		a.waiters = a.waiters[:len(a.waiters)-1]
 		w.fail(err)
 		return

@@ -55,7 +55,7 @@ func TestTenantsThatHangLeavePlacesToOthers(t *testing.T) {
 			for _, tenant := range slices.Sorted(slices.Values(slices.Repeat(c.hanging, 300))) {
 				taken += len(n.enter(client(tenant), requested).decided)
 			}
-			wait(time.Second)
+			wait(model.RefreshWaitTimeout)
 			if taken != c.taken {
 				t.Errorf("%s: %d places are taken, want %d", name, taken, c.taken)
 			}

@@ -8,7 +8,6 @@ import (
 
 	"github.com/grantd/grantd/actors/health"
 	"github.com/grantd/grantd/internal/catalog"
-	"github.com/grantd/grantd/internal/model"
 )
 
 // A lane has a fixed number of places for calls in flight. A call that hangs keeps its place until it times
@@ -22,14 +21,13 @@ type places struct {
 	nextBatch  time.Time         // no call begins before
 	inFlight   int
 	inFlightOf map[string]int // by tenant
+	turnover   turnover
 }
 
 const (
 	// tenantShare is how many places a tenant may have for each one that is free. So one tenant gets three
 	// quarters of the places, and a second one three quarters of the rest.
 	tenantShare = 3
-	// standingQueue is how long the first caller may have waited when others are to join it.
-	standingQueue = 100 * time.Millisecond
 	// sharesTTL is for how long a lane keeps its part of the limits before it looks at the shards' leaders again.
 	sharesTTL = 100 * time.Millisecond
 	// batchTime is for how long a rate that is used up accumulates. Calls that begin together share their
@@ -73,18 +71,16 @@ func (l *lane) isWithinShare(tenant string, now time.Time) bool {
 	return has == 0 || !last && has < tenantShare*max(l.free(), 1) || l.health.WorksAlone(tenant, now)
 }
 
-// enqueue gives a permit a place or queues it. It refuses a caller if more callers come than places become
-// free. A burst makes no such queue, and a provider with limits of its own may always have one.
+// enqueue gives a permit a place or queues it. It refuses a caller who would not be served in time, except that a
+// provider with limits of its own may always have a queue.
 func (l *lane) enqueue(p *Permit, now time.Time) {
-	stands := func(first *Permit) bool { return first != nil && now.Sub(first.since) > standingQueue }
 	p.since = now
 	switch {
 	case l.owed.length+l.urgent.length+l.scheduled.length == 0 && l.isWithinShare(p.tenant(), now) && l.takePlace(p, now):
 	case !p.request.Urgent:
 		l.scheduled.push(p)
-	case !l.providerHasLimits() && (stands(l.urgent.first(p.tenant())) || stands(l.next(&l.urgent, now))):
-		l.decide(&p.request, model.CauseOverloaded.Refusal(model.ScopeIntegration, time.Second,
-			"as many token requests of this integration or tenant are under way as refresh.concurrency allows, and others wait"))
+	case !l.providerHasLimits() && l.wouldWaitTooLong(p, now):
+		l.decide(&p.request, errNoPlaceInTime)
 	default:
 		l.queueForCaller(p, now)
 	}
@@ -102,6 +98,7 @@ func (l *lane) takePlace(p *Permit, now time.Time) bool {
 	l.inFlight++
 	l.inFlightOf[p.tenant()]++
 	p.placed, p.placedAt = true, now
+	l.turnover.lastPlacedAt = now
 	l.decide(&p.request, nil)
 	return true
 }
@@ -125,6 +122,9 @@ func (l *lane) takeRate(now time.Time) (wait time.Duration) {
 func (l *lane) end(p *Permit, why health.Event, now time.Time) {
 	p.ended = true
 	if p.placed {
+		if answer, ok := why.(health.Answered); ok && answer.Failure == nil {
+			l.turnover.addSuccess(now.Sub(p.placedAt))
+		}
 		l.inFlight--
 		l.inFlightOf[p.tenant()]--
 		if l.inFlightOf[p.tenant()] == 0 {

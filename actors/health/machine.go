@@ -70,6 +70,8 @@ type Urgency struct {
 	Reported     bool // a caller says that the API has refused the access token, or a notice that the grant is revoked
 	LacksToken   bool // the caller has no valid token, and the request may be an early retry
 	SkipsBackoff bool // the account's own back-off is not over yet
+	// WaitsBriefly is set for a forced refresh, a report or a narrow token, which are refused first under overload.
+	WaitsBriefly bool
 }
 
 // Event is one of the types below. A request is Asked once, and then Answered or Withdrawn once.
