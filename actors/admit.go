@@ -81,7 +81,11 @@ func (s *System) queueForRoom(ctx context.Context, ref model.Ref) (begun func(),
 		return nil, errTooManyWaiting
 	}
 	defer s.endWaiting()
-	return s.load.Queue(ctx, ref)
+	integration := ""
+	if rec := s.of(ref).peek(ref); rec != nil {
+		integration = rec.Integration
+	}
+	return s.load.Queue(ctx, integration, ref)
 }
 
 // beginWaiting counts a caller that waits, until endWaiting is called. It reports false if too many wait already.

@@ -16,8 +16,9 @@ func (l *Load) HasQueue() bool { return l.callers.Len() > 0 }
 
 // Queue waits until the node has room for a refresh of the account, or another caller has begun one. Call begun when
 // the refresh has its claim, or needs none now; later calls do nothing.
-func (l *Load) Queue(ctx context.Context, ref model.Ref) (begun func(), refusal error) {
-	turn, err := l.callers.Wait(ctx, ref, int(l.maxScheduledWrites()))
+func (l *Load) Queue(ctx context.Context, integration string, ref model.Ref) (begun func(), refusal error) {
+	party := refreshqueue.Party{Integration: integration, Tenant: ref.Tenant}
+	turn, err := l.callers.Wait(ctx, party, ref, int(l.maxScheduledWrites()))
 	switch {
 	case turn != nil:
 		return func() { turn.End(nil) }, nil

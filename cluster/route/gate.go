@@ -12,11 +12,11 @@ import (
 func (r *Router) isReplicated(shard int) bool { return len(r.cfg.Replicas(shard)) > 1 }
 
 // tokenThroughGate lets a caller with an expired token wait before anything is forwarded or retried for it.
-func (r *Router) tokenThroughGate(ctx context.Context, shard int, ref model.Ref, minTTL time.Duration) (model.Token, error) {
+func (r *Router) tokenThroughGate(ctx context.Context, shard int, integration string, ref model.Ref, minTTL time.Duration) (model.Token, error) {
 	arrived := time.Now()
 	limited, cancel := context.WithTimeout(ctx, model.RefreshWaitTimeout)
 	defer cancel()
-	leave, err := r.cfg.Gate.Enter(limited, ref)
+	leave, err := r.cfg.Gate.Enter(limited, integration, ref)
 	defer leave()
 	if err != nil && (ctx.Err() != nil || r.seemsExpired(shard, ref, minTTL)) {
 		r.cfg.Overloaded.Add(1)

@@ -22,8 +22,8 @@ type Local interface {
 type Leased interface {
 	Token(ctx context.Context, shard int, ref model.Ref, minTTL time.Duration) (t model.Token, ok bool)
 	// SeemsExpired reports whether the replica has an active account whose token does not live for minTTL more. It
-	// needs no lease, so the leader may have a newer token.
-	SeemsExpired(shard int, ref model.Ref, minTTL time.Duration) bool
+	// needs no lease, so the leader may have a newer token. For an expired token, it returns the account's integration.
+	SeemsExpired(shard int, ref model.Ref, minTTL time.Duration) (integration string, expired bool)
 	Account(shard int, ref model.Ref) (a model.AccountView, ok bool)
 	ShardAccounts(ctx context.Context, shard int, q model.Query) (p model.Page, ok bool)
 }
@@ -31,5 +31,5 @@ type Leased interface {
 // Peers reaches other nodes: see rpc.Peers.
 type Peers interface {
 	At(node string) rpc.Owned
-	TokenAfterRefresh(ctx context.Context, node string, ref model.Ref, minTTL time.Duration) (model.Token, error)
+	TokenAfterRefresh(ctx context.Context, node, integration string, ref model.Ref, minTTL time.Duration) (model.Token, error)
 }

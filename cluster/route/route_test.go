@@ -233,7 +233,7 @@ type peers struct {
 	afterRefresh atomic.Bool // TokenAfterRefresh was called
 }
 
-func (p *peers) TokenAfterRefresh(ctx context.Context, name string, ref model.Ref, minTTL time.Duration) (model.Token, error) {
+func (p *peers) TokenAfterRefresh(ctx context.Context, name, _ string, ref model.Ref, minTTL time.Duration) (model.Token, error) {
 	p.afterRefresh.Store(true)
 	return p.At(name).Token(ctx, ref, minTTL)
 }

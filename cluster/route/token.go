@@ -27,8 +27,10 @@ func (r *Router) Token(ctx context.Context, ref model.Ref, minTTL time.Duration)
 	shard := r.cfg.ShardOf(ref)
 	defer r.tokenCallers.Add(-1)
 	isBusy := r.tokenCallers.Add(1) > int64(r.cfg.Gate.Limit())
-	if isBusy && r.isReplicated(shard) && r.seemsExpired(shard, ref, minTTL) {
-		return r.tokenThroughGate(ctx, shard, ref, minTTL)
+	if isBusy && r.isReplicated(shard) {
+		if integration, expired := r.integrationIfExpired(shard, ref, minTTL); expired {
+			return r.tokenThroughGate(ctx, shard, integration, ref, minTTL)
+		}
 	}
 	return r.token(ctx, shard, ref, minTTL)
 }
@@ -99,10 +101,10 @@ func (r *Router) forwardToken(ctx context.Context, shard int, ref model.Ref, min
 
 // tokenRequest returns the request for the owner.
 func (r *Router) tokenRequest(shard int, ref model.Ref, minTTL time.Duration) *request[model.Token] {
-	needsRefresh := r.seemsExpired(shard, ref, minTTL)
+	integration, needsRefresh := r.integrationIfExpired(shard, ref, minTTL)
 	do := func(ctx context.Context, node string) (t model.Token, err error) {
 		if needsRefresh && node != r.cfg.Self {
-			t, err = r.tokenAfterRefresh(ctx, node, ref, minTTL)
+			t, err = r.tokenAfterRefresh(ctx, node, integration, ref, minTTL)
 		} else {
 			t, err = r.at(node).Token(ctx, ref, minTTL)
 		}
@@ -115,13 +117,22 @@ func (r *Router) tokenRequest(shard int, ref model.Ref, minTTL time.Duration) *r
 }
 
 func (r *Router) seemsExpired(shard int, ref model.Ref, minTTL time.Duration) bool {
-	return r.cfg.Leased != nil && r.cfg.Leased.SeemsExpired(shard, ref, minTTL)
+	_, expired := r.integrationIfExpired(shard, ref, minTTL)
+	return expired
+}
+
+// integrationIfExpired is [Leased.SeemsExpired], also for a node without leased reads.
+func (r *Router) integrationIfExpired(shard int, ref model.Ref, minTTL time.Duration) (integration string, expired bool) {
+	if r.cfg.Leased == nil {
+		return "", false
+	}
+	return r.cfg.Leased.SeemsExpired(shard, ref, minTTL)
 }
 
 // tokenAfterRefresh queues for a refresh at another node. The caller is not refused for overload if the account has
 // a valid token by then, because the schedule has refreshed it or because this node's replica was behind.
-func (r *Router) tokenAfterRefresh(ctx context.Context, node string, ref model.Ref, minTTL time.Duration) (model.Token, error) {
-	t, err := r.cfg.Peers.TokenAfterRefresh(ctx, node, ref, minTTL)
+func (r *Router) tokenAfterRefresh(ctx context.Context, node, integration string, ref model.Ref, minTTL time.Duration) (model.Token, error) {
+	t, err := r.cfg.Peers.TokenAfterRefresh(ctx, node, integration, ref, minTTL)
 	if refreshqueue.IsRefusal(err) && !r.seemsExpired(r.cfg.ShardOf(ref), ref, minTTL) {
 		return r.at(node).Token(ctx, ref, minTTL)
 	}

@@ -19,7 +19,9 @@ func (withoutLease) Token(context.Context, int, model.Ref, time.Duration) (model
 	return model.Token{}, false
 }
 
-func (withoutLease) SeemsExpired(_ int, ref model.Ref, _ time.Duration) bool { return ref == crm }
+func (withoutLease) SeemsExpired(_ int, ref model.Ref, _ time.Duration) (string, bool) {
+	return "crm", ref == crm
+}
 
 // followerOf returns a router of n1 whose replica is withoutLease.
 func followerOf(r *rig, leader func(int) (string, uint64)) *route.Router {

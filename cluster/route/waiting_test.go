@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -27,9 +28,9 @@ func (l *leasedReplica) Token(context.Context, int, model.Ref, time.Duration) (m
 	return model.Token{}, false
 }
 
-func (l *leasedReplica) SeemsExpired(int, model.Ref, time.Duration) bool {
+func (l *leasedReplica) SeemsExpired(_ int, ref model.Ref, _ time.Duration) (integration string, expired bool) {
 	l.reads.Add(1)
-	return !l.refreshed.Load()
+	return strings.TrimRight(ref.ID, "0123456789"), !l.refreshed.Load()
 }
 
 // herd is callers of one expired token at n1, which reaches the leader n2 over a real stream.
@@ -214,4 +215,24 @@ func TestTimeoutsAtASlowProviderDoNotThrottleOtherAccounts(t *testing.T) {
 		}
 		h.callers.Wait()
 	})
+}
+
+func TestABacklogDoesNotKeepOthersFromTheLeader(t *testing.T) {
+	others := map[string]model.Ref{"tenant": {Tenant: "other", ID: "1"}, "integration": {Tenant: crm.Tenant, ID: "mail1"}}
+	for name, ref := range others {
+		for _, saturatedFor := range []time.Duration{0, time.Hour} {
+			synctest.Test(t, func(t *testing.T) {
+				h := newHerd(t)
+				h.saturatedUntil = time.Now().Add(saturatedFor)
+				h.answerAfter(time.Minute, nil)
+				h.askForAccounts(1000, func(error) {})
+				h.answerAfter(0, nil)
+				begun := time.Now()
+				if _, err := h.router.Token(t.Context(), ref, 0); err != nil || time.Since(begun) > 0 {
+					t.Errorf("saturated for %v: another %s waits for %v: %v", saturatedFor, name, time.Since(begun), err)
+				}
+				h.callers.Wait()
+			})
+		}
+	}
 }

@@ -30,7 +30,7 @@ type expiredToken struct {
 //
 // The account's other callers send their own requests afterwards. They cannot share the first one's token, which
 // may have been read before they arrived (I10).
-func (p *Peers) TokenAfterRefresh(ctx context.Context, node string, ref model.Ref, minTTL time.Duration) (model.Token, error) {
+func (p *Peers) TokenAfterRefresh(ctx context.Context, node, integration string, ref model.Ref, minTTL time.Duration) (model.Token, error) {
 	c := p.client(node)
 	if c == nil {
 		return model.Token{}, errPeersClosed
@@ -38,9 +38,10 @@ func (p *Peers) TokenAfterRefresh(ctx context.Context, node string, ref model.Re
 	if c.refreshing.Len() >= maxQueuedRefreshes {
 		return model.Token{}, errNoTurn
 	}
+	party := refreshqueue.Party{Integration: integration, Tenant: ref.Tenant}
 	deadline := time.Now().Add(model.RefreshWaitTimeout)
 	waiting, stopWaiting := context.WithDeadline(ctx, deadline.Add(answerGrace))
-	turn, err := c.refreshing.Wait(waiting, expiredToken{ref, minTTL}, mayWaitForRefresh)
+	turn, err := c.refreshing.Wait(waiting, party, expiredToken{ref, minTTL}, mayWaitForRefresh)
 	stopWaiting()
 
 	limited, cancel := context.WithDeadline(ctx, deadline)
@@ -53,7 +54,7 @@ func (p *Peers) TokenAfterRefresh(ctx context.Context, node string, ref model.Re
 		asking = ctx // The node times the request out itself, and knows the cause.
 	case err != nil && !refreshqueue.IsRefusal(err):
 		// The other caller has got no token, so this request may have to wait at the node too.
-		turn, err = c.refreshing.Wait(limited, nil, mayWaitForRefresh)
+		turn, err = c.refreshing.Wait(limited, party, nil, mayWaitForRefresh)
 	}
 
 	var t model.Token

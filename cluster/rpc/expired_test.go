@@ -43,7 +43,7 @@ func TestRequestsForExpiredTokensWaitApart(t *testing.T) {
 			var all sync.WaitGroup
 			for i := range callers {
 				all.Go(func() {
-					_, err := r.peers.TokenAfterRefresh(t.Context(), "n2", crm, time.Hour+time.Duration(i)) // Equal requests would share a turn.
+					_, err := r.peers.TokenAfterRefresh(t.Context(), "n2", "crm", crm, time.Hour+time.Duration(i)) // Equal requests would share a turn.
 					if err == nil {
 						served.Add(1)
 					} else if why, ok := errors.AsType[*model.Unavailable](err); !ok || why.RetryAfter == 0 {

@@ -47,9 +47,10 @@ const (
 	// number of these, and they must not block the requests that nodes need to
 	// coordinate.
 	inFlight = 1024
-	mayWait  = inFlight * 3 / 4
+	mayWait  = mayWaitForRefresh + mayWaitForRefresh/refreshqueue.ReserveDivisor + validTokenSlots
 	// mayWaitForRefresh bounds the requests for expired tokens, so that those for valid tokens do not wait behind them.
-	mayWaitForRefresh = mayWait * 5 / 6
+	mayWaitForRefresh = 640
+	validTokenSlots   = 128
 )
 
 var errPeersClosed = fmt.Errorf("%w: %w", exchange.ErrNotSent, exchange.ErrClosed)

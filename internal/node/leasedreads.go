@@ -27,9 +27,12 @@ func (l leasedReads) Token(ctx context.Context, shard int, ref model.Ref, minTTL
 }
 
 // SeemsExpired implements route.Leased.
-func (l leasedReads) SeemsExpired(shard int, ref model.Ref, minTTL time.Duration) bool {
+func (l leasedReads) SeemsExpired(shard int, ref model.Ref, minTTL time.Duration) (integration string, expired bool) {
 	rec, _, err := l.core.host.Store(uint16(shard)).LoadCached(ref)
-	return err == nil && rec.State == model.StateActive && !l.core.Actors.CanServe(rec, minTTL, l.core.Member.Now())
+	if err != nil {
+		return "", false
+	}
+	return rec.Integration, rec.State == model.StateActive && !l.core.Actors.CanServe(rec, minTTL, l.core.Member.Now())
 }
 
 // Account implements route.Leased.

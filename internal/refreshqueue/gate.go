@@ -51,7 +51,7 @@ func (g *Gate) Limit() int { return g.limit }
 
 // Enter waits until a caller may ask for the refresh of an account. Call leave when the caller has its answer, also
 // after an error. The error is [model.ErrOverloaded].
-func (g *Gate) Enter(ctx context.Context, ref model.Ref) (leave func(), err error) {
+func (g *Gate) Enter(ctx context.Context, integration string, ref model.Ref) (leave func(), err error) {
 	defer g.waiting.Add(-1)
 	if g.waiting.Add(1) > maxGateCallers {
 		return func() {}, refusal(maxWait)
@@ -59,7 +59,7 @@ func (g *Gate) Enter(ctx context.Context, ref model.Ref) (leave func(), err erro
 	if !g.isSaturated() && g.queue.Len() == 0 {
 		return func() {}, nil
 	}
-	turn, err := g.queue.Wait(ctx, ref, g.limit)
+	turn, err := g.queue.Wait(ctx, Party{Integration: integration, Tenant: ref.Tenant}, ref, g.limit)
 	if turn == nil {
 		if err != nil && !IsRefusal(err) {
 			err = refusal(0)

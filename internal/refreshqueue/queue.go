@@ -1,7 +1,8 @@
 // Package refreshqueue makes callers wait for their turn when more of them need a refresh than can be served.
 //
-// Callers get their turns in the order of their arrival, and those of one account share a turn. A waiting caller
-// does no work. If the queue moves too slowly to serve a caller in time, it refuses the caller early: see review.go.
+// Integrations and tenants take turns: see shares.go. A tenant's callers are served in the order of their arrival,
+// and those of one account share a turn. A waiting caller does no work. If the queue moves too slowly to serve a
+// caller in time, it refuses the caller early: see review.go. DESIGN.md lists all queues that a caller can meet.
 package refreshqueue
 
 import (
@@ -16,14 +17,13 @@ import (
 
 // Queue bounds how many turns are under way. The zero value is an empty queue. Its methods may be called concurrently.
 type Queue struct {
-	length atomic.Int64 // of waiting, for readers without the lock
+	length atomic.Int64 // waiting groups; is read without the lock
 
-	mu      sync.Mutex
-	limit   int
-	active  int            // turns that have begun and not ended
-	waiting list.List      // of *group, oldest first
-	groups  map[any]*group // waiting and active ones, by their key
-	speed   speed
+	mu       sync.Mutex
+	limit    int
+	all      share
+	reserved int            // turns that are under way in the reserve
+	groups   map[any]*group // waiting and active ones, by their key
 	// reducedLimit replaces limit until reducedUntil; see [Queue.reduceLimit].
 	reducedLimit int
 	reducedUntil time.Time
@@ -31,9 +31,11 @@ type Queue struct {
 
 // group is the callers that share a turn.
 type group struct {
-	key     any
-	element *list.Element // nil once the group has left the list
-	arrived time.Time
+	key        any
+	tenant     *share
+	element    *list.Element // nil once the group has left its tenant's list
+	isReserved bool          // its turn is in the reserve
+	arrived    time.Time
 	// deadline is the latest time at which the turn is still of use to one of the callers.
 	deadline time.Time
 	callers  int
@@ -53,16 +55,16 @@ type Turn struct {
 // Len returns how many groups of callers wait for their turn.
 func (q *Queue) Len() int { return int(q.length.Load()) }
 
-// Wait waits until fewer than limit turns are under way. Of the callers with the same key, one gets the turn, and
-// must end it. The others get no turn, and the error with which it has ended. A nil key is shared with nobody.
+// Wait waits for one of limit turns, or for one of the reserve. Of the callers with the same key, one gets the turn,
+// and must end it. The others get no turn, and the error with which it has ended. A nil key is shared with nobody.
 //
 // A caller whose turn does not come in time gets [model.ErrOverloaded]. A caller whose context ends during
 // another caller's turn gets the context's error.
-func (q *Queue) Wait(ctx context.Context, key any, limit int) (*Turn, error) {
+func (q *Queue) Wait(ctx context.Context, party Party, key any, limit int) (*Turn, error) {
 	if ctx.Err() != nil {
 		return nil, refusal(0)
 	}
-	g := q.join(ctx, key, limit)
+	g := q.join(ctx, party, key, limit)
 	select {
 	case <-g.turn:
 		return &Turn{queue: q, group: g}, nil
@@ -90,33 +92,35 @@ func (t *Turn) End(err error) {
 }
 
 // join adds a caller to the group of its key, or to a new group.
-func (q *Queue) join(ctx context.Context, key any, limit int) *group {
+func (q *Queue) join(ctx context.Context, party Party, key any, limit int) *group {
 	now := time.Now()
 	deadline := usefulUntil(ctx, now)
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	g := q.groups[key]
 	if g == nil {
-		g = q.add(key, now)
+		g = q.add(party, key, now)
 	}
 	g.callers++
 	if deadline.After(g.deadline) {
 		g.deadline = deadline
 	}
 	q.limit = limit
-	q.beginTurns()
+	q.beginTurns(g.tenant.parent)
 	return g
 }
 
-func (q *Queue) add(key any, now time.Time) *group {
+func (q *Queue) add(party Party, key any, now time.Time) *group {
 	if q.groups == nil {
 		q.groups = make(map[any]*group)
 	}
-	if q.waiting.Len() == 0 {
-		q.speed = speed{sampledAt: now}
+	integration := q.all.child(party.Integration)
+	if integration.waiting.Len() == 0 {
+		integration.speed = speed{sampledAt: now}
 	}
-	g := &group{key: key, arrived: now, turn: make(chan struct{}, 1), done: make(chan struct{})}
-	g.element = q.waiting.PushBack(g)
+	g := &group{key: key, tenant: integration.child(party.Tenant), arrived: now, turn: make(chan struct{}, 1), done: make(chan struct{})}
+	g.element = g.tenant.push(g)
+	q.length.Add(1)
 	if key != nil {
 		q.groups[key] = g
 	}
@@ -143,52 +147,91 @@ func (q *Queue) leave(g *group, contextErr error) error {
 	return refusal(0)
 }
 
-func (q *Queue) beginTurns() {
+// regular returns how many turns are under way outside the reserve.
+func (q *Queue) regular() int { return q.all.active - q.reserved }
+
+// beginTurns begins the turns that are possible after a caller of an integration has come or gone.
+func (q *Queue) beginTurns(integration *share) {
 	limit := q.limit
 	if time.Now().Before(q.reducedUntil) {
 		limit = q.reducedLimit
 	}
 	q.beginTurnsUpTo(limit)
+	if q.Len() > 0 {
+		q.beginReservedTurns(q.all.next())
+		q.beginReservedTurns(integration)
+	}
+}
+
+// beginReservedTurns gives an integration's callers their part of the reserve. The tenants of a busy integration leave
+// half of the reserve to other integrations.
+func (q *Queue) beginReservedTurns(integration *share) {
+	size := q.limit / ReserveDivisor
+	for integration.waiting.Len() > 0 {
+		tenant, free := integration.next(), size-q.reserved
+		if !integration.mayUseReserve(free) && !tenant.mayUseReserve(free-size/2) {
+			return
+		}
+		if g := q.beginTurn(tenant); g != nil {
+			g.isReserved = true
+			q.reserved++
+		}
+	}
 }
 
 // beginExtraTurns begins up to n turns, regardless of the limit.
 func (q *Queue) beginExtraTurns(n int) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	q.beginTurnsUpTo(q.active + n)
+	q.beginTurnsUpTo(q.regular() + n)
 }
 
 func (q *Queue) beginTurnsUpTo(limit int) {
-	for q.active < limit && q.waiting.Len() > 0 {
-		g := q.waiting.Front().Value.(*group)
-		q.unlink(g)
-		q.active++
-		g.turn <- struct{}{}
+	for q.regular() < limit && q.Len() > 0 {
+		q.beginTurn(q.all.next().next())
 	}
-	q.length.Store(int64(q.waiting.Len()))
+}
+
+// beginTurn gives a turn to a tenant's oldest group, and returns that group. If the turn comes too late, it refuses
+// the group and returns nil. That happens if an integration has too few turns for its speed to be measured.
+func (q *Queue) beginTurn(tenant *share) *group {
+	g := tenant.waiting.Front().Value.(*group)
+	q.unlink(g)
+	if now := time.Now(); now.After(g.deadline) {
+		q.finish(g, refusal(now.Sub(g.arrived)))
+		return nil
+	}
+	tenant.addTurn()
+	g.turn <- struct{}{}
+	return g
 }
 
 func (q *Queue) endTurn(g *group, err error) {
-	q.active--
+	g.tenant.removeTurn()
+	if g.isReserved {
+		q.reserved--
+	}
+	integration := g.tenant.parent
 	q.finish(g, err)
 	if IsRefusal(err) {
 		q.reduceLimit()
 	} else {
-		q.speed.served++
+		integration.speed.served++
 	}
-	q.review()
-	q.beginTurns()
+	q.review(integration)
+	q.beginTurns(integration)
 }
 
 func (q *Queue) unlink(g *group) {
-	q.waiting.Remove(g.element)
+	g.tenant.remove(g.element)
 	g.element = nil
-	q.length.Store(int64(q.waiting.Len()))
+	q.length.Add(-1)
 }
 
 // finish wakes the callers that still wait in a group.
 func (q *Queue) finish(g *group, err error) {
 	delete(q.groups, g.key)
+	g.tenant.prune()
 	g.err = err
 	close(g.done)
 }

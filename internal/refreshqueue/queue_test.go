@@ -21,6 +21,8 @@ const (
 	capacity = 100
 )
 
+var alone = refreshqueue.Party{Integration: "crm", Tenant: "acme"}
+
 // load is callers of different accounts who arrive at an interval.
 type load struct {
 	callers  int
@@ -46,7 +48,7 @@ func (l load) run(t *testing.T) (o outcome) {
 			ctx, cancel := context.WithTimeout(t.Context(), l.timeout)
 			defer cancel()
 			arrived := time.Now()
-			turn, err := q.Wait(ctx, account, limit)
+			turn, err := q.Wait(ctx, alone, account, limit)
 			if turn != nil {
 				if at := time.Since(start); at >= l.slowFrom && at < l.slowUntil {
 					time.Sleep(l.slowdown)
@@ -119,15 +121,15 @@ func TestCallersOfOneAccountShareATurnThatOutlivesTheFirstOfThem(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var q refreshqueue.Queue
 		var callers sync.WaitGroup
-		blocker, _ := q.Wait(t.Context(), "other", 1)
+		blocker, _ := q.Wait(t.Context(), alone, "other", 1)
 		first, hangUp := context.WithCancel(t.Context())
-		callers.Go(func() { q.Wait(first, "crm", 1) })
+		callers.Go(func() { q.Wait(first, alone, "crm", 1) })
 		synctest.Wait()
 
 		var turns, shared atomic.Int64
 		for range 100 {
 			callers.Go(func() {
-				turn, err := q.Wait(t.Context(), "crm", 1)
+				turn, err := q.Wait(t.Context(), alone, "crm", 1)
 				if turn != nil {
 					turns.Add(1)
 					turn.End(model.ErrNeedsReauth)
@@ -151,7 +153,7 @@ func TestCallersOfOneAccountShareATurnThatOutlivesTheFirstOfThem(t *testing.T) {
 func TestACallerWhoHasGoneGetsNoTurn(t *testing.T) {
 	ctx, hangUp := context.WithCancel(t.Context())
 	hangUp()
-	if turn, err := new(refreshqueue.Queue).Wait(ctx, "crm", 1); turn != nil || err == nil {
+	if turn, err := new(refreshqueue.Queue).Wait(ctx, alone, "crm", 1); turn != nil || err == nil {
 		t.Errorf("turn %v, error %v", turn, err)
 	}
 }
@@ -171,7 +173,7 @@ func TestCallersWhoHangUpNeitherLeakNorAddTurns(t *testing.T) {
 				callers.Go(func() {
 					ctx, cancel := context.WithTimeout(t.Context(), timeout)
 					defer cancel()
-					turn, _ := q.Wait(ctx, account, limit)
+					turn, _ := q.Wait(ctx, alone, account, limit)
 					if turn == nil {
 						return
 					}
@@ -187,7 +189,7 @@ func TestCallersWhoHangUpNeitherLeakNorAddTurns(t *testing.T) {
 			}
 			callers.Wait()
 			for account := range 8 {
-				turn, err := q.Wait(t.Context(), account, 1) // This would block after a leak.
+				turn, err := q.Wait(t.Context(), alone, account, 1) // This would block after a leak.
 				if turn == nil || turn.Waited {
 					t.Fatalf("seed %d: turn %+v, error %v", seed, turn, err)
 				}
@@ -207,12 +209,12 @@ func TestExcessCallersAreRefusedBeforeTheyReachTheLeader(t *testing.T) {
 			callers.Go(func() {
 				ctx, cancel := context.WithTimeout(t.Context(), model.RefreshWaitTimeout)
 				defer cancel()
-				forwarded, _ := follower.Wait(ctx, account, window)
+				forwarded, _ := follower.Wait(ctx, alone, account, window)
 				if forwarded == nil {
 					refusedAtEntry.Add(1)
 					return
 				}
-				turn, err := leader.Wait(ctx, account, limit)
+				turn, err := leader.Wait(ctx, alone, account, limit)
 				defer forwarded.End(err)
 				if turn == nil {
 					refusedByLeader.Add(1)

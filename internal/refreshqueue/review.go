@@ -11,6 +11,7 @@ import (
 // Without early refusals, every caller of a queue that keeps growing would get its turn at the last moment, and
 // time out during its refresh. So the queue measures its speed, and refuses those whom it will not reach in time.
 // The estimate errs towards waiting, because a caller who is refused by mistake would have got a token.
+// Each integration has its own speed, because one slow provider says nothing about the others.
 
 const (
 	// reviewInterval is how often the queue samples its speed and looks for callers to refuse.
@@ -18,6 +19,8 @@ const (
 	// maxSample bounds the time of one sample. A pause, such as an election or a stalled disk, says nothing
 	// about the speed after it.
 	maxSample = 2 * reviewInterval
+	// maxSparseSample is that bound for an integration with one turn at a time, for which pauses are normal.
+	maxSparseSample = time.Second
 	// speedWindow is the time over which the speed is averaged. Nobody is refused until the queue has been
 	// measured for that long, because the start of a burst is slower than its rest.
 	speedWindow = 2 * time.Second
@@ -42,7 +45,7 @@ func usefulUntil(ctx context.Context, now time.Time) time.Time {
 	return now.Add(min(maxWait, left-left/reserveDivisor))
 }
 
-// speed is a moving average of how fast turns have ended since the queue was last empty.
+// speed is a moving average of how fast an integration's turns have ended since its callers began to wait.
 type speed struct {
 	sampledAt time.Time
 	measured  time.Duration // at most speedWindow
@@ -50,13 +53,14 @@ type speed struct {
 }
 
 // sample takes a sample if one is due. ok is true if it has, and the average covers the whole window.
-func (s *speed) sample(now time.Time) (perTurn time.Duration, ok bool) {
+// active is how many of the integration's turns are still under way.
+func (s *speed) sample(now time.Time, active int) (perTurn time.Duration, ok bool) {
 	elapsed := now.Sub(s.sampledAt)
 	if elapsed < reviewInterval {
 		return 0, false
 	}
 	s.sampledAt = now
-	s.measured += min(elapsed, maxSample)
+	s.measured += min(elapsed, max(maxSample, maxSparseSample/time.Duration(active+1)))
 	if s.measured < speedWindow {
 		return 0, false
 	}
@@ -68,34 +72,35 @@ func (s *speed) sample(now time.Time) (perTurn time.Duration, ok bool) {
 // reduceLimit follows a turn that the leader's queue has refused. Its place is not given to the next caller, who
 // would only be forwarded and refused too. So the excess callers queue here, and are refused where they have entered.
 func (q *Queue) reduceLimit() {
-	q.reducedLimit = max(q.active, min(q.limit, minReducedLimit))
+	q.reducedLimit = max(q.regular(), min(q.limit, minReducedLimit))
 	q.reducedUntil = time.Now().Add(speedWindow)
 }
 
-// review refuses the groups whose turn will come too late.
-func (q *Queue) review() {
-	if q.waiting.Len() == 0 {
+// review refuses the groups of an integration whose turn will come too late.
+func (q *Queue) review(integration *share) {
+	if integration.waiting.Len() == 0 {
 		return
 	}
 	now := time.Now()
-	perTurn, ok := q.speed.sample(now)
+	perTurn, ok := integration.speed.sample(now, integration.active)
 	if !ok {
 		return
 	}
-	backlog := time.Duration(q.active) * perTurn
-	for next := q.waiting.Front(); next != nil; {
-		g := next.Value.(*group)
-		next = next.Next()
-		switch {
-		case now.Sub(g.arrived) < minWait:
-			return
-		case now.Add(backlog).After(g.deadline):
+	ahead := 0
+	integration.eachGroup(func(g *group) bool {
+		// Tenants also take turns at the provider, so a small one does not wait for all that a large one has under way.
+		underWay := min(integration.active, (g.tenant.active+1)*integration.holders)
+		backlog := time.Duration(underWay+ahead) * perTurn
+		if !now.Add(backlog).After(g.deadline) {
+			ahead++
+			return true
+		}
+		if now.Sub(g.arrived) >= minWait {
 			q.unlink(g)
 			q.finish(g, refusal(backlog))
-		default:
-			backlog += perTurn
 		}
-	}
+		return false
+	})
 }
 
 // IsRefusal reports whether an error says that a node is overloaded, and so says nothing about the account.
