@@ -57,7 +57,7 @@ func New(c Cluster) *Forwarder {
 	f := &Forwarder{cluster: c}
 	f.closed, f.close = context.WithCancel(context.Background())
 	f.transport = &http.Transport{
-		DialContext: f.dial, DisableCompression: true,
+		DialContext: f.dial, Proxy: refuseReplay, DisableCompression: true,
 		MaxIdleConnsPerHost: idleConns, IdleConnTimeout: idleTimeout, ExpectContinueTimeout: time.Second,
 	}
 	return f
@@ -100,7 +100,7 @@ func (f *Forwarder) forwardTo(node string, w http.ResponseWriter, r *http.Reques
 	ctx, cancel := context.WithCancel(r.Context())
 	defer cancel()
 	go f.cancelWhenDead(ctx, node, cancel)
-	r = r.WithContext(ctx)
+	r = r.WithContext(withReplayGuard(ctx))
 	body := &lentBody{Reader: r.Body}
 	r.Body = body
 	stopAtClose := func() bool { return false }

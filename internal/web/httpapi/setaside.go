@@ -31,15 +31,18 @@ func (req *request) forwardToFitNode() (answered bool) {
 	}
 	req.isForwarded = false
 	req.Header()[headerRequestID] = req.id[:]
-	switch {
-	case errors.Is(err, forwarding.ErrNotSent), req.route.readsToken && r.ContentLength == 0:
+	if errors.Is(err, forwarding.ErrNotSent) || req.route.onlyReads() && r.ContentLength == 0 {
 		return false
-	case changes(r.Method):
-		req.fail(&model.Unavailable{Err: model.ErrUnknownOutcome, Reason: "the node that was to answer in place of this one did not answer"})
-	default:
-		req.fail(&problem{kind: kindNotReady, cause: err, detail: "The node that was to answer in place of this one did not answer. Send the request again."})
 	}
+	req.fail(&model.Unavailable{Err: model.ErrUnknownOutcome, Reason: "the node that was to answer in place of this one did not answer"})
 	return true
+}
+
+// onlyReads reports whether a request does no harm if two nodes carry it out. The method does not show that: a GET can
+// reach a provider's API, and open routes include connect links and OAuth callbacks.
+func (rt *route) onlyReads() bool {
+	mayHaveEffect := rt.outside || rt.open || rt.audit
+	return rt.readsToken || rt.method == http.MethodGet && !mayHaveEffect
 }
 
 // drainNode answers POST and DELETE /v1/cluster/nodes/{id}/drain.

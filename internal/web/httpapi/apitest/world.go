@@ -39,6 +39,7 @@ import (
 	"github.com/grantd/grantd/internal/registry/registrytest"
 	"github.com/grantd/grantd/internal/registry/stores"
 	"github.com/grantd/grantd/internal/web/dashboard/batch"
+	"github.com/grantd/grantd/internal/web/forwarding"
 	"github.com/grantd/grantd/internal/web/httpapi"
 	"github.com/grantd/grantd/internal/web/signin"
 	"github.com/grantd/grantd/wire"
@@ -93,6 +94,8 @@ type World struct {
 	Silent []string
 
 	Revocations FakeRevocations
+	// Forwarder is set to play a node that is set aside.
+	Forwarder *forwarding.Forwarder
 
 	// FeatureError is set to play a cluster with an older node.
 	FeatureError error
@@ -224,7 +227,7 @@ func (w *World) New(reg prometheus.Registerer) http.Handler {
 		Require:  func(feature.Feature) error { return w.FeatureError },
 		CatchUp:  func(context.Context) error { return nil },
 		Accounts: w.FakeAccounts, Cursors: listing.Cursors{Sealer: feedtest.Sealer{Word: "word"}}, Registry: w.Registry, KeysCurrent: func() bool { return !w.CutOff.Load() }, Rates: w.Rates,
-		Proxy: w.proxy, Gateway: w.Gateway, CheckUsersKnown: func() error { return w.OlderNode },
+		Forwarder: w.Forwarder, Proxy: w.proxy, Gateway: w.Gateway, CheckUsersKnown: func() error { return w.OlderNode },
 		Grants: fakeGrants{}, MCP: fakeMCP{w.Registry.Integrations}, Events: w.Feed, Connect: w.FakeConnect, Deliveries: w.Deliveries,
 		DeliveryIDs: delivery.IDs{Cipher: envelope.Identifiers{Purpose: "delivery", Key: func(context.Context) (model.Secret, error) { return model.NewSecret("key"), nil }}},
 		Installs:    Installs(),
