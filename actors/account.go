@@ -47,6 +47,8 @@ type account struct {
 	handBacks   []handBack
 	waiterTimer *time.Timer      // for the first waiter; nil: there is none
 	noted       map[any]struct{} // what note has written; at most maxNoted
+	// refusedGeneration is that of the last access token that a caller has reported as refused; 0: none.
+	refusedGeneration uint64
 	// checkDeadline is until when the check that a report has caused may be under way.
 	checkDeadline time.Time
 

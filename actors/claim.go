@@ -56,6 +56,7 @@ func (a *account) tryClaim(j *job) error {
 	sys, before, started, d := a.sys, a.rec.Claim, time.Now(), a.draft()
 	d.Integration = j.integration
 	j.claim, j.timeout = d.Claim(sys.boot, a.term), d.Policy.RequestTime(j.integration)
+	j.mayFollowAnswer = j.claim.Uncertain && a.request.Failure == nil
 	j.state = jobClaiming
 	sys.failpoint(PointBeforeClaim)
 	ends := started.Add(j.claim.Lifetime)

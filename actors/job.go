@@ -48,6 +48,8 @@ type job struct {
 	// early is set if the job began before the account's back-off was over, and declined if the provider has
 	// declined its request; see earlyretry.go.
 	early, declined bool
+	// mayFollowAnswer is set if a journal may have the answer to an earlier request with the same refresh token.
+	mayFollowAnswer bool
 
 	// answer is set when it has come.
 	answer  *protocol.Answer

@@ -18,6 +18,9 @@ func (a *account) answered(j *job, ans *protocol.Answer) {
 	j.answer = ans
 	if ans.Attempt == a.claimAttempt {
 		a.request.Gone, a.request.Unanswerable = time.Now(), gatewayLostRequest(ans.Failure)
+		if !j.mayFollowAnswer {
+			a.request.Failure = ans.Failure
+		}
 	}
 	a.commitOutcome(j)
 }

@@ -28,14 +28,15 @@ func (a *account) planner() schedule.Planner {
 	if c == nil {
 		return p
 	}
-	r := schedule.Request{Deadline: onWallClock(a.request.Deadline, now), Gone: onWallClock(a.request.Gone, now), Unanswerable: a.request.Unanswerable}
+	r := a.request
+	r.Deadline, r.Gone = onWallClock(r.Deadline, now), onWallClock(r.Gone, now)
 	if a.lookup.isAbout(c) {
 		r.InFlightUntil = onWallClock(a.lookup.until, now)
 	}
 	if c.Boot == a.sys.boot && a.sys.attempts.Unsent(c.Attempt) { // Its commit seemed to fail, and took effect all the same.
 		r.Gone, r.Unanswerable, r.Unused = r.Deadline.Add(-c.Lifetime), true, !c.Uncertain
 	}
-	p.Request = r
+	p.Request, p.TokenRefused = r, a.isTokenRefused()
 	return p
 }
 

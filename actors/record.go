@@ -36,6 +36,7 @@ func (a *account) load() error {
 	switch {
 	case errors.Is(err, model.ErrNotFound):
 		a.exists, a.rec, a.rev, a.loaded = false, &model.Account{Ref: a.ref}, 0, true
+		a.refusedGeneration = 0
 		return nil
 	case err != nil:
 		a.loaded = false

@@ -49,7 +49,9 @@ func (a *account) refreshNow(w waiter, stale *uint64) {
 		w.reply <- result{account: a.rec}
 		return
 	default:
-		err = a.admitReport()
+		if err = a.admitReport(); err == nil {
+			err = a.noteRefusedToken()
+		}
 	}
 	if err != nil {
 		w.fail(err)

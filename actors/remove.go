@@ -50,4 +50,5 @@ func (a *account) removalBlocker() (why string, err error) {
 // removed forgets the record after its removal.
 func (a *account) removed() {
 	a.exists, a.rec, a.rev, a.loaded = false, &model.Account{Ref: a.ref}, 0, true
+	a.refusedGeneration = 0
 }

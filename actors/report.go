@@ -115,6 +115,28 @@ func (a *account) admitReport() error {
 	return nil
 }
 
+// noteRefusedToken remembers an admitted report, and moves a second try forward that waits only because the access
+// token seemed to work.
+func (a *account) noteRefusedToken() error {
+	if a.isTokenRefused() {
+		return nil
+	}
+	a.refusedGeneration = a.rec.Credential.TokenGeneration()
+	awaitsSecondTry := a.job == nil && a.request.Failure != nil && a.tokenInDoubt()
+	if !awaitsSecondTry || a.rec.State != model.StateActive || !schedule.Rotates(a.integration(), a.rec) {
+		return nil
+	}
+	if err := a.apply(func(d *protocol.Draft) { d.PlanAfterReport(&d.After) }); err != nil {
+		a.refusedGeneration = 0 // The next report tries again.
+		return retryable(err)
+	}
+	return nil
+}
+
+func (a *account) isTokenRefused() bool {
+	return a.refusedGeneration != 0 && a.refusedGeneration == a.rec.Credential.TokenGeneration()
+}
+
 // mayHaveExpired reports whether the access token is in the second half of its life. The provider's
 // clock or its idea of the lifetime may differ by that much, and such a token can be reported only
 // twice in a lifetime.

@@ -29,6 +29,8 @@ type Planner struct {
 	Draw        float64 // a random number of [0,1)
 	Moments     Moments
 	Request     Request // of the record's claim
+	// TokenRefused is set if a caller has reported that the provider's API refuses the record's access token.
+	TokenRefused bool
 	// EarlyRetry is when a caller without a token may cut the back-off short; zero: not at all.
 	EarlyRetry time.Time
 	// ClockDoubt is for how long it stays uncertain whether the access token has expired, after a jump of the clock.

@@ -127,6 +127,15 @@ func (p *Planner) PlanAfterFailure(a *model.Account, f *model.Failure, unproven,
 	a.Schedule.NextRefreshAt = instant.Max(p.notBeforeRetryAfter(wait, f), p.ClaimEnd(a))
 }
 
+// PlanAfterReport moves the second try to where it would be if the access token had been refused before
+// [Request.Failure], which must be set. The back-off and the Retry-After of that failure still apply.
+func (p *Planner) PlanAfterReport(a *model.Account) {
+	planned, atFailure := a.Schedule.NextRefreshAt, *p
+	atFailure.Now = p.Request.Gone
+	atFailure.PlanAfterFailure(a, p.Request.Failure, false, false)
+	a.Schedule.NextRefreshAt = instant.Min(planned, instant.Max(a.Schedule.NextRefreshAt, p.Now))
+}
+
 // notBeforeRetryAfter returns the end of a pause, or that of a longer one which f asks for. f may be nil.
 func (p *Planner) notBeforeRetryAfter(wait time.Duration, f *model.Failure) time.Time {
 	if f != nil {

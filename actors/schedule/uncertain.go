@@ -28,6 +28,9 @@ type Request struct {
 	InFlightUntil time.Time
 	// Unused is set if nothing was sent for the claim, and no earlier claim has left the token in doubt.
 	Unused bool
+	// Failure is how the request has failed. It is nil unless this node has seen that, and the same for each earlier
+	// request that has left the token in doubt. No journal can have an answer then.
+	Failure *model.Failure
 }
 
 // Rotates reports whether a refresh may spend the account's credential.
@@ -65,7 +68,7 @@ func (p *Planner) graceLeft(a *model.Account, at time.Time) time.Duration {
 const MaxTransitTime = 250 * time.Millisecond
 
 // retryUncertainAt is when the refresh token of an uncertain claim may be
-// presented once more. It depends on nothing but the record and the clock, so that
+// presented once more. It depends on nothing but the record and the planner, so that
 // asking again later gives the same time, or says that a chance has passed.
 //
 //   - The provider does not rotate, or forgives reuse for a while that is not over
@@ -79,7 +82,8 @@ const MaxTransitTime = 250 * time.Millisecond
 //     longer serves. No answer can turn up.
 //   - It rotates, and the access token is gone: when the interrupted request has
 //     surely ended, or is gone and cannot be answered. Nothing is left to lose, unless reuse
-//     ends other grants of the person, too.
+//     ends other grants of the person, too. A token that the API has refused counts as gone
+//     if no journal can have an answer.
 func (p *Planner) retryUncertainAt(a *model.Account) time.Time {
 	in, end := p.Integration, p.Request
 	soonest := instant.Sooner(end.Deadline, end.Gone)
@@ -92,6 +96,8 @@ func (p *Planner) retryUncertainAt(a *model.Account) time.Time {
 	}
 	switch {
 	case len(a.Credential.AccessToken) == 0, a.AwaitsRetry(): // Callers get no token of an account that needs_reauth.
+		return last
+	case p.TokenRefused && end.Failure != nil:
 		return last
 	case in.Renewal().OnlyWhileValid && !a.Credential.ExpiresAt.IsZero(): // Waiting for the expiry would lose the grant.
 		halfway := end.Deadline.Add(a.Credential.ExpiresAt.Sub(end.Deadline) / 2)
