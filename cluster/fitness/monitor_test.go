@@ -108,6 +108,51 @@ func TestOneTenantsServersSetNoNodeAside(t *testing.T) {
 	})
 }
 
+func TestCustomersServersKeepNoNodeAside(t *testing.T) {
+	at := func(origin, tenant string, isTenantsChoice bool) Failure {
+		return Failure{Target: Target{Integration: "git", Origin: origin}, Tenant: tenant, IsTenantsChoice: isTenantsChoice}
+	}
+	for what, failures := range map[string][]Failure{
+		"a server for each tenant":             {at("https://acme.test", "acme", false), at("https://globex.test", "globex", false)},
+		"a server that two tenants have named": {at("https://acme.test", "acme", true), at("https://acme.test", "acme-staging", true)},
+	} {
+		t.Run(what, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				r := newRig(t, 3)
+				traffic := func() {
+					for _, f := range failures {
+						if n3 := r.monitors["n3"]; !n3.Condition("n3").IsAside() {
+							n3.NoteFailure(f)
+						}
+					}
+				}
+				want := func(when, aside string) {
+					t.Helper()
+					if got := r.aside(); got != aside {
+						t.Fatalf("%s, %q is set aside, want %q", when, got, aside)
+					}
+				}
+				r.set("n3", noRoute)
+				r.pass(20*time.Second, traffic)
+				want("at first", "n3:providers")
+				r.pass(20*time.Second, nil)
+				want("when nobody uses the servers", "")
+				r.pass(20*time.Minute, traffic)
+				if times := r.timesSetAside(); times > 8 {
+					t.Errorf("the node was set aside %d times", times)
+				}
+				r.set("n2", slowDisk)
+				r.pass(30*time.Second, traffic)
+				want("when another node needs the place", "n2:disk")
+				r.pass(forgetFailure+maxRecovery+time.Second, nil)
+				if got := r.monitors["n3"].Condition("n3"); !got.IsFit() {
+					t.Errorf("n3 is still unfit: %+v", got)
+				}
+			})
+		})
+	}
+}
+
 // A node that is still recovering must not keep the next one from being set aside.
 func TestEachOfManyFaultsIsHandled(t *testing.T) {
 	for seed := range uint64(4) {

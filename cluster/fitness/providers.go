@@ -39,20 +39,39 @@ type Failure struct {
 	Tenant string
 	// IsProvidersOwn is set if the catalogue names the host, so that it cannot be a tenant's server.
 	IsProvidersOwn bool
+	// IsTenantsChoice is set if the tenant may have named the host, in its own integration or in an account's variables.
+	IsTenantsChoice bool
 }
 
 // failingHost is a host at which this node's requests have failed.
 type failingHost struct {
 	Target
-	tenants        []string // at most enoughTenants
-	isProvidersOwn bool
-	failedAt       time.Time
-	restsUntil     time.Time
+	tenants           []string // at most enoughTenants
+	isProvidersOwn    bool
+	isOperatorsChoice bool
+	failedAt          time.Time
+	restsUntil        time.Time
 	// contested counts the failed probes in a row that began while the other nodes reached the host.
 	contested int
 }
 
 func (h *failingHost) isUnreachable() bool { return h.contested >= failedProbes }
+
+// mayBeCustomersOwn reports whether a customer may decide which nodes the host admits.
+func (h *failingHost) mayBeCustomersOwn() bool {
+	isShared := h.isOperatorsChoice && len(h.tenants) >= enoughTenants
+	return !h.isProvidersOwn && !isShared
+}
+
+// isObsolete reports whether the host no longer says anything about this node. A node that is set aside sends no requests,
+// so failed probes must be enough to keep it there. Those of a customer's server are not, because they may fail for ever.
+func (h *failingHost) isObsolete(s Situation) bool {
+	isOld := s.Now.Sub(h.failedAt) >= forgetFailure
+	if h.mayBeCustomersOwn() {
+		return isOld || s.Self.Condition.IsAside()
+	}
+	return isOld && !h.isUnreachable()
+}
 
 // probing is the state of this node's probes of one host.
 type probing struct {
@@ -95,6 +114,7 @@ func (p *providers) note(f Failure, now time.Time) {
 	}
 	h.Target, h.failedAt = f.Target, now
 	h.isProvidersOwn = h.isProvidersOwn || f.IsProvidersOwn
+	h.isOperatorsChoice = h.isOperatorsChoice || !f.IsTenantsChoice
 	if len(h.tenants) < enoughTenants && !slices.Contains(h.tenants, f.Tenant) {
 		h.tenants = append(h.tenants, f.Tenant)
 	}
@@ -135,7 +155,7 @@ type findings struct {
 	due         []Target         // to be probed now
 }
 
-// step takes one round. Of s, it uses the time, the members and their reports.
+// step takes one round. Of s, it uses the time, this node's condition, the members and their reports.
 func (p *providers) step(s Situation) (f findings) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -167,7 +187,7 @@ func (p *providers) suspects(s Situation) (hosts []*failingHost) {
 		case s.Now.Before(h.restsUntil):
 		case own != nil && s.othersFailAlike(origin, own.result):
 			h.contested, h.restsUntil = 0, s.Now.Add(restAfterOutage)
-		case s.Now.Sub(h.failedAt) >= forgetFailure && !h.isUnreachable():
+		case h.isObsolete(s):
 			delete(p.failing, origin)
 		default:
 			hosts = append(hosts, h)

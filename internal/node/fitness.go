@@ -64,9 +64,11 @@ func (core *Core) noteUnreachable(tenant, integration string, address *url.URL) 
 	origin := address.Scheme + "://" + address.Host
 	shipped, _ := core.Catalog.Get(in.Provider)
 	isAtOrigin := func(text string) bool { return strings.HasPrefix(text+"/", origin+"/") }
+	_, owner := model.SplitIntegration(integration)
 	monitor.NoteFailure(fitness.Failure{
 		Target: fitness.Target{Integration: integration, Origin: origin}, Tenant: tenant,
-		IsProvidersOwn: slices.ContainsFunc([]string{shipped.TokenURL, shipped.Issuer, shipped.APIBaseURL}, isAtOrigin),
+		IsProvidersOwn:  slices.ContainsFunc([]string{shipped.TokenURL, shipped.Issuer, shipped.APIBaseURL}, isAtOrigin),
+		IsTenantsChoice: owner != "" || len(hosts.MissingAccountVariables(&in.Entry)) > 0,
 	})
 }
 
