@@ -142,6 +142,7 @@ func (c *Client) Refresh(ctx context.Context, reg Registration, refreshToken mod
 	p.set("refresh_token", refreshToken.Reveal())
 	p.setScopes(reg.Provider, scopes)
 	request := tokenRequest{params: p, at: refreshEndpoint(reg.Provider), secrets: [2]model.Secret{refreshToken}}
+	request.repeatable = !reg.Provider.Rotates()
 	if isOptional {
 		return c.tokenWithOptionalRedirect(ctx, reg, request)
 	}
@@ -187,6 +188,8 @@ type tokenRequest struct {
 	// bound says that the server checks the verifier of PKCE, which binds the answer to the
 	// authorization request as a nonce does.
 	bound bool
+	// repeatable says that the request spends nothing, so it can be sent again if its answer is lost.
+	repeatable bool
 	// facts were told before, as by the callback of the authorization.
 	facts map[string]string
 	// clientGrant is nil unless the grant is client credentials.
@@ -195,6 +198,14 @@ type tokenRequest struct {
 
 func (r tokenRequest) allSecrets(reg Registration) []model.Secret {
 	return append([]model.Secret{r.secrets[0], r.secrets[1], reg.ClientSecret}, r.values...)
+}
+
+// sendingContext keeps a request that cannot be repeated off connections that the server may be closing.
+func (r tokenRequest) sendingContext(ctx context.Context) context.Context {
+	if r.repeatable {
+		return ctx
+	}
+	return outgoing.WithNewConnection(ctx)
 }
 
 // token sends a token request and understands its answer.
@@ -215,7 +226,7 @@ func (c *Client) token(ctx context.Context, reg Registration, r tokenRequest) (m
 	if r.resources == nil {
 		call.resources = reg.tokenResources()
 	}
-	answer, failure := c.sendToken(ctx, call)
+	answer, failure := c.sendToken(r.sendingContext(ctx), call)
 	if failure != nil {
 		return model.Grant{}, failure
 	}

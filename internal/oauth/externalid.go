@@ -38,7 +38,7 @@ func (c *Client) checkExternalID(ctx context.Context, reg Registration) *model.F
 	withoutID := maps.Clone(asks.Params)
 	maps.DeleteFunc(withoutID, func(_, value string) bool { return value == wrongID })
 	for _, params := range []params{asks.Params, withoutID} {
-		_, err := c.token(ctx, reg, tokenRequest{params: params, headers: asks.Headers, nested: true})
+		_, err := c.token(ctx, reg, tokenRequest{params: params, headers: asks.Headers, nested: true, repeatable: true})
 		f, failed := errors.AsType[*model.Failure](err)
 		switch {
 		case !failed:

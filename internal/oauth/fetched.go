@@ -48,6 +48,7 @@ func (c *Client) ExchangeNonExpiring(ctx context.Context, reg Registration, acce
 // fetchToken sends the request. It drops a refresh token in the answer: what was presented
 // stays valid and is presented again next time. The caller must let a narrow token settle.
 func (c *Client) fetchToken(ctx context.Context, reg Registration, r tokenRequest) (model.Grant, error) {
+	r.repeatable = true
 	g, err := c.token(ctx, reg, r)
 	g.RefreshToken, g.RefreshExpiresIn = model.Secret{}, 0
 	if wait := reg.Provider.TokenSettles; err == nil && wait > 0 && reg.Narrowing.IsZero() {
