@@ -2,6 +2,7 @@ package offboarding
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -193,7 +194,7 @@ func (o *deleteFlags) follow(ctx context.Context, in *command.Input, target dele
 		return errors.New("the deletion is not complete, and goes on only after grantd takeover: " + counts(d.Grants))
 	}
 	if err == nil && d.Stage != wire.StageDone {
-		err = errors.New("the deletion is not complete yet: " + counts(d.Grants))
+		err = errors.New("the deletion is not complete yet: " + cmp.Or(counts(d.Grants), "its stage is "+d.Stage))
 	}
 	if err != nil {
 		return fmt.Errorf("%w; the cluster goes on with it: run the command again to see how far it is", err)

@@ -10,7 +10,7 @@ import (
 )
 
 // forceAdvice follows the advice for a wait that protects other accounts.
-const forceAdvice = "; if the account is disconnected, grantd disconnect --revoke always revokes at once, whoever shares the grant"
+const forceAdvice = "; the wait lasts at most six hours; if the account is disconnected, grantd disconnect --revoke always revokes at once, whoever shares the grant"
 
 var delays = map[string]struct{ cause, advice string }{
 	wire.DelayRequestFailed: {

@@ -161,19 +161,24 @@ func (e *Evidence) lastInHistory(now time.Time) *model.RevocationSummary {
 }
 
 func (e *Evidence) countOthers(r *model.AccountRevocations) map[string]int {
+	others := e.Account.OtherGrants
+	for _, s := range r.Earlier {
+		switch {
+		case !isPending(s):
+		case s.Origin != model.OriginReplaced:
+			others.Add(model.OtherPending, 1)
+		case r.IsDisconnected:
+			others.Settle(model.OtherPending)
+		}
+	}
 	counts := make(map[string]int)
-	for outcome, n := range e.Account.OtherGrants.Counts {
+	for outcome, n := range others.Counts {
 		switch {
 		case outcome == model.OtherCovered:
 		case outcome == model.OtherRemembered && r.IsDisconnected && !r.IsUnderWay:
 			counts[string(model.OtherShared)] += n // It waits for another account.
 		default:
 			counts[string(outcome)] += n
-		}
-	}
-	for _, s := range r.Earlier {
-		if isPending(s) && s.Origin != model.OriginReplaced { // A replaced grant is counted as remembered.
-			counts[string(model.OtherPending)]++
 		}
 	}
 	return counts

@@ -64,6 +64,10 @@ func (o *Offboarding) report(ctx context.Context, j jobs.Job, w io.Writer) error
 			totals[line.Outcome]++
 		}
 	}
+	if deleted := countDeleted(j, totals); deleted > 0 {
+		others[outcomeDeleted] = deleted
+		withoutAccount.Add(accountless.Owner{Tenant: j.Tenant, Integration: j.Integration}, outcomeDeleted, deleted)
+	}
 	tail, err := json.Marshal(struct {
 		Totals         map[string]int              `json:"totals"`
 		OtherGrants    map[string]int              `json:"other_grants"` // Even if it is empty, it shows that they were counted.
@@ -73,6 +77,23 @@ func (o *Offboarding) report(ctx context.Context, j jobs.Job, w io.Writer) error
 		_, err = fmt.Fprintf(w, `],%s`, tail[1:])
 	}
 	return err
+}
+
+// outcomeDeleted counts the accounts that a report lacks because their tenant or user has been deleted since.
+const outcomeDeleted = "deleted"
+
+// countDeleted returns how many of a job's accounts a report with some totals lacks, unless the job has found all
+// their grants invalid.
+func countDeleted(j jobs.Job, totals map[string]int) int {
+	invalid := j.Grants[model.GrantRevoked] + j.Grants[model.GrantAlreadyInvalid]
+	if invalid >= j.Accounts && model.CountLiving(j.OtherGrants) == 0 {
+		return 0
+	}
+	missing := j.Accounts
+	for _, n := range totals {
+		missing -= n
+	}
+	return max(missing, 0)
 }
 
 // grants describes what became of the grants of some accounts, in their order. It adds their other grants to others.

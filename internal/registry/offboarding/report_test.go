@@ -67,8 +67,7 @@ func newOffboarding(t *testing.T, accounts Accounts) *Offboarding {
 	})
 }
 
-// reported returns the outcomes in the signed report of a job, by account.
-func reported(t *testing.T, o *Offboarding, j jobs.Job) map[string]string {
+func signedReport(t *testing.T, o *Offboarding, j jobs.Job) wire.RevocationReport {
 	t.Helper()
 	var file bytes.Buffer
 	if err := o.Report(t.Context(), j, &file); err != nil {
@@ -78,8 +77,14 @@ func reported(t *testing.T, o *Offboarding, j jobs.Job) map[string]string {
 	if _, err := signature.OpenJSON(file.Bytes(), signature.Revocation, &report); err != nil {
 		t.Fatal(err)
 	}
+	return report
+}
+
+// reported returns the outcomes in the signed report of a job, by account.
+func reported(t *testing.T, o *Offboarding, j jobs.Job) map[string]string {
+	t.Helper()
 	got := map[string]string{}
-	for _, g := range report.Grants {
+	for _, g := range signedReport(t, o, j).Grants {
 		got[g.Account] = g.Outcome
 		if hasPage := g.HelpURL != ""; hasPage != (g.Outcome != wire.GrantRevoked && g.Outcome != wire.GrantEnded) {
 			t.Errorf("%s is %s, with the page %q", g.Account, g.Outcome, g.HelpURL)
@@ -229,4 +234,20 @@ func (h *histories) History(_ context.Context, ref model.Ref, below uint64, limi
 		}
 	}
 	return page, nil
+}
+
+func TestAReportCountsDeletedAccountsWhoseGrantsMayBeValid(t *testing.T) {
+	asked := time.Now().Add(-time.Hour).UTC()
+	world := &histories{lines: map[string][]model.NumberedLine{}}
+	for _, id := range []string{"a", "b"} {
+		world.add(id, model.StateDisconnected, asked.Add(-time.Hour), time.Now(), model.WhatRevoked, model.WhatDisconnected)
+	}
+	o := newOffboarding(t, world)
+	for third, want := range map[model.GrantOutcome]int{model.GrantRevoked: 0, model.GrantAlreadyInvalid: 0, model.GrantRefused: 1, model.GrantPending: 1} {
+		j := jobs.Job{ID: "r1", AskedAt: asked, Accounts: 3, Grants: map[model.GrantOutcome]int{model.GrantRevoked: 2}}
+		j.Grants[third]++
+		if report := signedReport(t, o, j); report.OtherGrants["deleted"] != want || len(report.GrantsWithoutAccount) != want {
+			t.Errorf("the deleted account was %s, and the report is %+v", third, report)
+		}
+	}
 }
