@@ -5,7 +5,6 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
-
 // Many providers have one grant for a person and a client, and few say how far a revocation reaches. So a grant is
 // revoked only if the facts show that nobody else uses it (I9), or if the caller spares nobody.
 

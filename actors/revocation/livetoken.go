@@ -39,11 +39,22 @@ func (r *Revoker) revoke(ctx context.Context, v model.Revocation) (model.Revocat
 	}
 	switch v, err = r.renew(ctx, v, in); {
 	case errors.Is(err, errNoLiveToken):
-		return v, cmp.Or(refused, err)
+		return v, asFinal(cmp.Or(refused, err)) // Another try would send the spent refresh token again (I3).
 	case err != nil:
 		return v, ignoreInvalidGrant(err)
 	}
 	return v, r.ask(ctx, v)
+}
+
+// asFinal returns a refusal that is not retried.
+func asFinal(refusal error) error {
+	f, ok := errors.AsType[*model.Failure](refusal)
+	if !ok {
+		return refusal
+	}
+	final := *f
+	final.Class = model.Terminal
+	return &final
 }
 
 // ignoreInvalidGrant returns nil if a refresh failed because the grant is invalid.
