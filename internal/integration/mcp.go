@@ -1,6 +1,8 @@
 package integration
 
 import (
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
@@ -45,6 +47,9 @@ type MCP struct {
 	// ManageURL is the address that manages the registration (RFC 7592); empty: the server
 	// has none.
 	ManageURL string `json:"registration_client_uri,omitempty"`
+	// ClientScope has the scopes of the registration, separated by spaces. It is empty if the registration names
+	// none, and nil if that is not known, because an earlier version has registered the client.
+	ClientScope *string `json:"client_scope,omitempty"`
 	// LookedAt is when all of it was found. RediscoveredAt is when it was looked up again because
 	// the server refused the client or an endpoint.
 	LookedAt       time.Time `json:"looked_at"`
@@ -83,4 +88,20 @@ func (in *Integration) manageLabel() model.Label {
 // (RFC 7592).
 func (in *Integration) HasManagedClient() bool {
 	return in.MCP != nil && in.MCP.ManageURL != "" && len(in.manage.token) > 0
+}
+
+// UnregisteredScopes returns those of the scopes that the registration of the integration's client is not known to
+// allow (RFC 7591 section 2). Some authorization servers refuse them, and others do not. It returns none unless
+// grantd has registered the client.
+func (in *Integration) UnregisteredScopes(scopes []string) []string {
+	if in.MCP == nil || in.MCP.Client != ClientRegistered {
+		return nil
+	}
+	allowed := slices.Concat(in.Entry.DefaultScopes, in.Entry.ScopesForRefresh) // Every version registers these.
+	if in.MCP.ClientScope != nil {
+		if allowed = strings.Fields(*in.MCP.ClientScope); len(allowed) == 0 {
+			return nil
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(scopes), func(scope string) bool { return slices.Contains(allowed, scope) })
 }

@@ -50,7 +50,11 @@ func (in *Integration) Warnings() []string {
 		all = append(all, "Customers of this provider decide how soon an unused refresh token expires, so accounts do not rest while that limit is unknown. "+
 			"Set refresh_token_idle_seconds to the shortest limit of any customer.")
 	}
-	if advice := identityAdvice(e, scopes); advice != "" {
+	if unregistered := in.UnregisteredScopes(scopes); len(unregistered) > 0 {
+		all = append(all, "Links ask for "+strings.Join(unregistered, " and ")+", which the client's registration is not known to allow, and grantd could not add that to it. "+
+			"If links fail with invalid_scope, remove those scopes. To use them, create a second integration, which gets a client of its own.")
+	}
+	if advice := in.identityAdvice(scopes); advice != "" {
 		all = append(all, "grantd may not learn who connects an account, and then cannot refuse somebody else at a reconnect, or see that two accounts share a grant. "+advice)
 	}
 	return all
@@ -100,7 +104,8 @@ func (in *Integration) ConsentScopes() []string {
 
 // identityAdvice says why a consent for these scopes may not show whose grant it is, or what to do about that. It
 // returns "" if there is a source for the holder's id.
-func identityAdvice(e *catalog.Provider, scopes []string) string {
+func (in *Integration) identityAdvice(scopes []string) string {
+	e := &in.Entry
 	ofOrganisation := e.GrantHolder == catalog.HeldByOrganisation
 	switch {
 	case e.SubjectField != "", e.UserinfoSubjectField != "", profilerules.Of(e).PersonPath() != "":
@@ -112,9 +117,23 @@ func identityAdvice(e *catalog.Provider, scopes []string) string {
 	case !ofOrganisation && e.IntrospectionURL != "":
 		return ""
 	case e.UserinfoURL != "":
-		return "Add the scope openid if the provider has it."
+		return in.openIDAdvice()
 	case e.Issuer != "":
 		return ""
 	}
 	return cmp.Or(e.NoSubject, "Set subject_field or userinfo_url.")
+}
+
+// openIDAdvice says how to ask for the scope openid without losing another scope, or the links.
+func (in *Integration) openIDAdvice() string {
+	const openID = "openid"
+	withOthers := strings.Join(slices.Concat(scoperules.RequestsOf(&in.Entry).IntegrationScopes(in.Scopes), []string{openID}), ",")
+	switch {
+	case len(in.UnregisteredScopes([]string{openID})) > 0 && !in.HasManagedClient():
+		return "The client's registration is not known to allow the scope openid, and cannot be changed. If the provider has that scope, " +
+			"create a second integration with the scopes " + withOthers + ", and connect new accounts there."
+	case len(in.Scopes) == 0 && len(in.Entry.DefaultScopes) > 0:
+		return "Add the scope openid if the provider has it. Your scopes replace the default ones, so set " + withOthers + "."
+	}
+	return "Add the scope openid if the provider has it."
 }

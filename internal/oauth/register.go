@@ -42,6 +42,7 @@ type Registered struct {
 	Secret          model.Secret // empty: a public client
 	SecretExpiresAt time.Time    // zero: never
 	AuthMethod      catalog.AuthMethod
+	Scope           string // that the client may ask for; empty: the server names no limit
 	// ManageURL and ManageToken are for asking for the registration later (RFC
 	// 7592); empty: the server does not offer it.
 	ManageURL   string
@@ -56,6 +57,7 @@ type registrationAnswer struct {
 	AuthMethod      string      `json:"token_endpoint_auth_method"`
 	RedirectURIs    []string    `json:"redirect_uris"`
 	GrantTypes      []string    `json:"grant_types"`
+	Scope           string      `json:"scope"`
 	ManageURL       string      `json:"registration_client_uri"`
 	ManageToken     string      `json:"registration_access_token"`
 }
@@ -144,14 +146,7 @@ func (c *Client) registration(ctx context.Context, ask call, m ClientMetadata) (
 		return Registered{}, failure
 	}
 	if a.status != http.StatusCreated && a.status != http.StatusOK {
-		msg := parse(a.header, a.body)
-		w := errorCodesOf(msg, ask.reg.Provider)
-		f := &model.Failure{
-			Class: classByStatus(a.status, w.code), Code: cmp.Or(w.displayCode(), fallbackErrorCode(a, msg)), Status: a.status, Sent: true, Detail: a.describe(msg),
-			RetryAfter: retryAfter(a.header, ask.reg.Provider, time.Now()),
-		}
-		hideSecrets(f, ask.bearer)
-		return Registered{}, f
+		return Registered{}, refusedRegistration(ask, a)
 	}
 	var told registrationAnswer
 	if a.readErrorCode != "" || !decode(a.body, &told, &told.ClientID) {
@@ -164,7 +159,6 @@ func (c *Client) registration(ctx context.Context, ask call, m ClientMetadata) (
 // addresses that codes are sent to, or the kinds of grant, they must be those that were
 // asked for.
 func (t registrationAnswer) registered(host string, m ClientMetadata, plain bool, now time.Time) (Registered, *model.Failure) {
-	unfit := func(s string, most int) bool { return len(s) > most || strings.ContainsFunc(s, notVSCHAR) }
 	switch {
 	case t.ClientID == "" || unfit(t.ClientID, maxGivenID):
 		return Registered{}, badRegistration(host + " registered a client without a client_id that can be used")
@@ -175,7 +169,7 @@ func (t registrationAnswer) registered(host string, m ClientMetadata, plain bool
 	case t.GrantTypes != nil && len(m.GrantTypes) > 0 && !slices.Contains(t.GrantTypes, m.GrantTypes[0]):
 		return Registered{}, badRegistration(host + " registered the client without the grant type " + m.GrantTypes[0])
 	}
-	r := Registered{ClientID: t.ClientID, Secret: model.NewSecret(t.Secret), AuthMethod: catalog.AuthMethod(t.AuthMethod)}
+	r := Registered{ClientID: t.ClientID, Secret: model.NewSecret(t.Secret), AuthMethod: catalog.AuthMethod(t.AuthMethod), Scope: t.scope()}
 	if r.AuthMethod == "" && t.Secret != "" {
 		r.AuthMethod = catalog.ClientSecretBasic // RFC 7591 section 2: the default
 	}
@@ -204,6 +198,14 @@ func (t registrationAnswer) registered(host string, m ClientMetadata, plain bool
 	}
 	return r, nil
 }
+
+// scope returns the valid scopes of the registration.
+func (t registrationAnswer) scope() string {
+	return strings.Join(wellFormed(strings.Fields(t.Scope)), " ")
+}
+
+// unfit reports whether a server's value is too long, or has a character that OAuth does not allow.
+func unfit(s string, most int) bool { return len(s) > most || strings.ContainsFunc(s, notVSCHAR) }
 
 func sameSet(a, b []string) bool {
 	return len(a) == len(b) && !slices.ContainsFunc(a, func(s string) bool { return !slices.Contains(b, s) })

@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
@@ -68,6 +67,7 @@ func (k *Keeper) fits(id string, old *integration.Integration, given integration
 func keep(spec *integration.Spec, found *findings, old *integration.Integration) {
 	m := &found.mcp
 	m.Client, m.RedirectURI, m.RegisteredAt, m.SecretExpiresAt, m.ManageURL, m.RediscoveredAt = old.MCP.Client, old.MCP.RedirectURI, old.MCP.RegisteredAt, old.MCP.SecretExpiresAt, old.MCP.ManageURL, old.MCP.RediscoveredAt
+	m.ClientScope = old.MCP.ClientScope
 	found.set("token_auth_method", string(old.Entry.TokenAuthMethod), *spec)
 	spec.ClientID = old.ClientID
 }
@@ -79,10 +79,7 @@ func (k *Keeper) register(ctx context.Context, id string, spec *integration.Spec
 	metadata.DPoPBound = found.settings["dpop"] != nil
 	var made oauth.Registered
 	var err error
-	// Many servers give a client only the scopes for which it is registered, so it is
-	// registered for all that are ever asked for. Others accept only their own scopes here,
-	// and give those of a resource to every client.
-	for _, scope := range slices.Compact([]string{strings.Join(found.everyScope(), " "), strings.Join(found.scopes, " "), ""}) {
+	for _, scope := range found.registrationScopes() {
 		metadata.Scope = scope
 		made, err = k.protocol.Register(ctx, found.server.RegistrationURL, metadata)
 		if f, ok := errors.AsType[*model.Failure](err); !ok || !mayRefuseScope(f) {
@@ -101,22 +98,6 @@ func (k *Keeper) register(ctx context.Context, id string, spec *integration.Spec
 // call that invalid_client_metadata, others invalid_scope, and Keycloak a lack of rights.
 func mayRefuseScope(f *model.Failure) bool {
 	return (f.Status == http.StatusBadRequest || f.Status == http.StatusForbidden || f.Status == http.StatusUnprocessableEntity) && f.Code != "invalid_redirect_uri"
-}
-
-// everyScope returns the scopes that the client will ask for now, or when the MCP server
-// requires more of them.
-func (f *findings) everyScope() []string {
-	all := slices.Concat(f.scopes, f.listed)
-	if slices.Contains(f.server.Scopes, catalog.OfflineAccess) {
-		all = append(all, catalog.OfflineAccess)
-	}
-	var kept []string
-	for _, scope := range all {
-		if !slices.Contains(kept, scope) {
-			kept = append(kept, scope)
-		}
-	}
-	return kept
 }
 
 // grants returns the kinds of grant that the client uses, which depend on the end points of the
@@ -149,6 +130,7 @@ func (f *findings) registered(made oauth.Registered, redirectURI string, given i
 	m := &f.mcp
 	m.Client, m.RedirectURI, m.RegisteredAt = integration.ClientRegistered, redirectURI, m.LookedAt
 	m.SecretExpiresAt, m.ManageURL = made.SecretExpiresAt, made.ManageURL
+	m.ClientScope = &made.Scope
 	f.set("token_auth_method", string(made.AuthMethod), given)
 }
 

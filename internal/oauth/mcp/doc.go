@@ -17,6 +17,7 @@
 // Where to look:
 //
 //   - look.go asks an MCP server and its authorization server for their metadata.
+//   - scopes.go registers the scopes that links ask for.
 //   - repair.go replaces a client that the server has forgotten.
 //
 // DESIGN.md in this folder says which metadata are trusted, and why.

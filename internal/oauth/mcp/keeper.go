@@ -50,6 +50,7 @@ type Protocol interface {
 	InvalidateMetadata(issuer string)
 	Register(ctx context.Context, endpoint string, m oauth.ClientMetadata) (oauth.Registered, error)
 	ReadRegistration(ctx context.Context, old oauth.Registered, m oauth.ClientMetadata) (oauth.Registered, error)
+	ExtendRegistration(ctx context.Context, old oauth.Registered, scopes []string) (*oauth.Registered, error)
 	DeleteRegistration(ctx context.Context, old oauth.Registered) error
 }
 
@@ -136,7 +137,11 @@ func (k *Keeper) Put(ctx context.Context, id, address string, spec integration.S
 	if err != nil {
 		return nil, false, told(err)
 	}
-	return k.registry.PutMCP(ctx, id, found.complete(spec), client)
+	in, created, err := k.registry.PutMCP(ctx, id, found.complete(spec), client)
+	if err == nil && !client.New {
+		in = k.extendRegistration(ctx, in)
+	}
+	return in, created, err
 }
 
 // storable returns why an integration could not be stored. It is called before a client is

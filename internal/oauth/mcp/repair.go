@@ -237,15 +237,10 @@ func (k *Keeper) reread(ctx context.Context, in *integration.Integration, found 
 	if in.MCP.ManageURL == "" {
 		return client, true, nil
 	}
-	token, err := k.registry.RegistrationToken(ctx, in)
+	old, err := k.registeredClient(ctx, in)
 	if err != nil {
 		return client, false, err
 	}
-	secret, err := k.registry.ClientSecret(ctx, in)
-	if err != nil {
-		return client, false, err
-	}
-	old := oauth.Registered{ClientID: in.ClientID, ManageURL: in.MCP.ManageURL, ManageToken: token}
 	now, err := k.protocol.ReadRegistration(ctx, old, k.metadata(in.ID, in.MCP.RedirectURI, in.Spec, string(catalog.PrivateKeyJWT), grantsOf(in)))
 	if f, ok := errors.AsType[*model.Failure](err); ok && f.Code == oauth.CodeClientGone {
 		if f.Status != http.StatusUnauthorized && !waited {
@@ -257,12 +252,12 @@ func (k *Keeper) reread(ctx context.Context, in *integration.Integration, found 
 		return client, false, err
 	}
 	found.registered(now, in.MCP.RedirectURI, in.Given())
-	if !now.Secret.Equal(secret) {
+	if !now.Secret.Equal(old.Secret) {
 		client.Secret = now.Secret
 	} else {
 		found.mcp.RegisteredAt = in.MCP.RegisteredAt
 	}
-	if !now.ManageToken.Equal(token) {
+	if !now.ManageToken.Equal(old.ManageToken) {
 		client.Manage = now.ManageToken
 	}
 	return client, false, nil

@@ -38,7 +38,7 @@ type world struct {
 	registered []map[string]any
 	// register answers a registration; nil: with a public client.
 	register http.HandlerFunc
-	// known answers a request that reads a registration; nil: there is no registration.
+	// known answers a request that reads or updates a registration; nil: there is no registration.
 	known http.HandlerFunc
 	// deleted gets the ids of clients that were deleted, and the tokens that were presented.
 	deleted chan string
@@ -56,7 +56,7 @@ func newWorld(t *testing.T) *world {
 	mux.HandleFunc("/.well-known/oauth-protected-resource/mcp", func(rw http.ResponseWriter, _ *http.Request) { w.write(rw, func() any { return w.resource }) })
 	mux.HandleFunc("/.well-known/oauth-authorization-server/as", func(rw http.ResponseWriter, _ *http.Request) { w.write(rw, func() any { return w.server }) })
 	mux.HandleFunc("POST /register", w.serveRegister)
-	mux.HandleFunc("GET /register/{id}", func(rw http.ResponseWriter, r *http.Request) {
+	mux.HandleFunc("/register/{id}", func(rw http.ResponseWriter, r *http.Request) {
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		if w.known == nil {

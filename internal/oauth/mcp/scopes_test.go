@@ -1,0 +1,182 @@
+package mcp
+
+import (
+	"encoding/json"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/grantd/grantd/internal/integration"
+	"github.com/grantd/grantd/internal/oauth"
+)
+
+// managedClient is a registration whose server replaces the secret and the token at each update (RFC 7592).
+type managedClient struct {
+	document map[string]any
+	// refusal is the status with which updates are refused; 0: they are accepted.
+	refusal int
+	updates int
+	// onUpdate may be nil. It is called before an update is answered.
+	onUpdate func()
+}
+
+// manage makes the world register a client with the scopes read and write, whatever it is asked for.
+func (w *world) manage(t *testing.T) *managedClient {
+	c := &managedClient{document: map[string]any{
+		"client_id": "c1", "client_secret": "secret", "scope": "read write", "vendor_field": "kept", "client_id_issued_at": 1,
+		"registration_access_token": "token", "registration_client_uri": w.URL + "/register/c1",
+	}}
+	w.register = func(rw http.ResponseWriter, _ *http.Request) { json.NewEncoder(rw).Encode(c.document) }
+	w.known = func(rw http.ResponseWriter, r *http.Request) {
+		if r.Header.Get("Authorization") != "Bearer "+c.document["registration_access_token"].(string) {
+			rw.WriteHeader(http.StatusUnauthorized)
+			return
+		}
+		if r.Method == http.MethodGet { // The server has only a hash of the secret.
+			c.document["registration_access_token"] = c.document["registration_access_token"].(string) + "-read"
+			shown := maps.Clone(c.document)
+			delete(shown, "client_secret")
+			json.NewEncoder(rw).Encode(shown)
+			return
+		}
+		if c.updates++; c.refusal != 0 {
+			rw.WriteHeader(c.refusal)
+			return
+		}
+		var sent map[string]any
+		json.NewDecoder(r.Body).Decode(&sent)
+		if got := slices.Sorted(maps.Keys(sent)); !slices.Equal(got, []string{"client_id", "scope", "vendor_field"}) {
+			t.Errorf("the update has the members %q", got)
+		}
+		c.document["scope"] = sent["scope"]
+		c.document["client_secret"] = "new-secret"
+		c.document["registration_access_token"] = "new-token"
+		if c.onUpdate != nil {
+			c.onUpdate()
+		}
+		json.NewEncoder(rw).Encode(c.document)
+	}
+	return c
+}
+
+// wantClient checks that the integration still has its first client, with the secrets that the server has now.
+func (r *rig) wantClient(c *managedClient) {
+	r.t.Helper()
+	in := r.now()
+	token, err := r.registry.Integrations.RegistrationToken(r.t.Context(), in)
+	if err != nil || r.world.registrations() != 1 || r.secret(in) != c.document["client_secret"] || token.Reveal() != c.document["registration_access_token"] {
+		r.t.Errorf("after %d registrations, the secret is %q and the token %q (%v), want those of %v", r.world.registrations(), r.secret(in), token.Reveal(), err, c.document)
+	}
+}
+
+// forgetScope stores the integration as an earlier version would have.
+func (r *rig) forgetScope() {
+	spec, m := r.now().Spec, *r.now().MCP
+	m.ClientScope, spec.MCP = nil, &m
+	if _, _, err := r.registry.Integrations.PutMCP(r.t.Context(), "files", spec, integration.MCPClient{}); err != nil {
+		r.t.Fatal(err)
+	}
+}
+
+func warnings(in *integration.Integration) string { return strings.Join(in.Warnings(), "\n") }
+
+var withOpenID = integration.Spec{Scopes: []string{"read", "write", "openid"}}
+
+func TestClientIsRegisteredForTheScopeThatGrantdAdvises(t *testing.T) {
+	r := newRig(t, nil)
+	r.world.server["scopes_supported"] = []string{"openid"}
+	r.world.server["userinfo_endpoint"] = r.world.URL + "/userinfo"
+	if got := warnings(r.put(integration.Spec{})); !strings.Contains(got, "set read,write,openid.") {
+		t.Errorf("the advice is %q", got)
+	}
+	if got := warnings(r.put(withOpenID)); got != "" || r.world.registrations() != 1 || r.world.registered[0]["scope"] != "read write openid" {
+		t.Errorf("registered %v, and warns %q", r.world.registered, got)
+	}
+}
+
+func TestScopesOfRegistrations(t *testing.T) {
+	for _, tc := range []struct {
+		asked, listed, ofServer string
+		want                    []string
+	}{
+		{"read", "read write", "openid offline_access", []string{"read write offline_access openid", "read write offline_access", "read offline_access", "read", ""}},
+		{"read", "read", "", []string{"read", ""}},
+		{"", "", "openid offline_access", []string{""}},
+	} {
+		f := findings{scopes: strings.Fields(tc.asked), listed: strings.Fields(tc.listed), server: &oauth.Metadata{Scopes: strings.Fields(tc.ofServer)}}
+		if got := f.registrationScopes(); !slices.Equal(got, tc.want) {
+			t.Errorf("%+v: got %q", tc, got)
+		}
+	}
+}
+
+func TestNewScopeExtendsTheRegistration(t *testing.T) {
+	for name, prepare := range map[string]func(*rig, *managedClient){
+		"registered by this version":   func(*rig, *managedClient) {},
+		"registered by an earlier one": func(r *rig, _ *managedClient) { r.forgetScope() },
+		"edited meanwhile":             func(r *rig, c *managedClient) { c.onUpdate = r.forgetScope },
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := newRig(t, nil)
+			c := r.world.manage(t)
+			r.put(integration.Spec{})
+			if r.put(integration.Spec{Scopes: []string{"read"}}); c.document["registration_access_token"] != "token" {
+				t.Error("the server was asked about scopes that the client has")
+			}
+			r.world.change(func() { prepare(r, c) })
+			r.put(withOpenID)
+			in := r.put(withOpenID)
+			if c.document["scope"] != "read write openid" || c.updates != 1 || warnings(in) != "" || !slices.Equal(in.Scopes, withOpenID.Scopes) {
+				t.Errorf("after %d updates the client is %v, with the warnings %q", c.updates, c.document, warnings(in))
+			}
+			r.wantClient(c)
+		})
+	}
+}
+
+func TestRefusedUpdateKeepsTheClientAndWarns(t *testing.T) {
+	for _, status := range []int{http.StatusBadRequest, http.StatusUnauthorized, http.StatusMethodNotAllowed, http.StatusServiceUnavailable} {
+		r := newRig(t, nil)
+		c := r.world.manage(t)
+		c.refusal = status
+		r.put(integration.Spec{})
+		if got := warnings(r.put(withOpenID)); !strings.Contains(got, "Links ask for openid,") {
+			t.Errorf("after %d, the warnings are %q", status, got)
+		}
+		r.wantClient(c)
+		r.world.change(func() { c.refusal = 0 })
+		if got := warnings(r.put(withOpenID)); got != "" {
+			t.Errorf("after another try, the warnings are %q", got)
+		}
+	}
+}
+
+func TestRegistrationWithoutScopesGetsNoLimit(t *testing.T) {
+	r := newRig(t, nil)
+	c := r.world.manage(t)
+	delete(c.document, "scope")
+	r.put(integration.Spec{})
+	r.forgetScope()
+	if got := warnings(r.put(withOpenID)); got != "" || c.updates != 0 {
+		t.Errorf("%d updates, and the warnings %q", c.updates, got)
+	}
+	r.wantClient(c)
+}
+
+func TestOpenIDIsNotAdvisedForAClientThatCannotGetIt(t *testing.T) {
+	for _, earlierVersion := range []bool{false, true} {
+		r := newRig(t, nil)
+		r.world.server["userinfo_endpoint"] = r.world.URL + "/userinfo"
+		if r.put(integration.Spec{}); earlierVersion {
+			r.forgetScope()
+		}
+		if got := warnings(r.put(integration.Spec{})); strings.Contains(got, "Add the scope") || strings.Contains(got, "Links ask") || !strings.Contains(got, "second integration") {
+			t.Errorf("the advice is %q", got)
+		}
+		if in := r.put(withOpenID); !strings.Contains(warnings(in), "Links ask for openid,") || in.ClientID != "made-1" {
+			t.Errorf("the client is %s, and the warnings are %q", in.ClientID, warnings(in))
+		}
+	}
+}
