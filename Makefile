@@ -162,7 +162,7 @@ soak-outside: ## test with more outside programs: all pages in a browser, a fire
 	@scripts/setup soak
 	dir=$$(mktemp -d) && echo "pictures of all pages: $$dir" && GRANTD_PICTURES=$$dir GRANTD_ALL_PICTURES=$$dir $(GO) test -count 1 -timeout 1h -run 'TestPicturesOfTheManual$$' ./tests/pages
 	FIREWALL_FOR=5m $(GO) test -v -count 1 -timeout 1h -run 'TestFirewallLosesNobody$$' ./tests/grants
-	MCP_ALL_CLIENTS=1 $(GO) test -v -count 1 -timeout 1h -run 'TestAgentsAskToConnect$$' ./tests/mcp
+	MCP_ALL_CLIENTS=1 $(GO) test -v -count 1 -timeout 1h -run 'TestAgents(AskToConnect|ReadWhatServersSay)$$' ./tests/mcp
 	$(GO) test -v -count 1 -timeout 1h -run 'TestGeneratedClientsOfOtherLanguages$$' ./tests/sdk -languages.all
 
 .PHONY: pictures

@@ -9,9 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/proxy"
-	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -40,7 +37,7 @@ func (x *exchange) call(ctx context.Context, name string, arguments json.RawMess
 		if !c.direct && isToolOf(c.ownName(), name) {
 			c.setName(c.ownName())
 		} else if c.nameErr != nil && isToolOf(integrationName(c.integration), name) {
-			return x.failedCall(c, c.nameErr)
+			return x.failedCall(ctx, c, c.nameErr, outcomeNotRun)
 		}
 		if name == toolConnect+c.name {
 			return x.whenConnected(ctx, c, x.reportConnected)
@@ -64,8 +61,7 @@ func unknownTool(name string) *problem {
 	return &problem{Code: wire.CodeNotFound, Detail: fmt.Sprintf("There is no tool %.200q for this API key. %s finds those that exist.", name, toolSearch)}
 }
 
-// callServer calls a tool at the server of a connection. A failure to reach the server becomes a result,
-// which clients show to the model, because many clients end the agent's run on an error.
+// callServer calls a tool at the server of a connection.
 func (x *exchange) callServer(ctx context.Context, c *connection, name string, arguments json.RawMessage) (object, error) {
 	u, release := x.upstream(ctx, c)
 	defer release()
@@ -75,7 +71,7 @@ func (x *exchange) callServer(ctx context.Context, c *connection, name string, a
 		t, err := findTool(ctx, u, c, name, fresh)
 		switch {
 		case err != nil:
-			return x.failedCall(c, err)
+			return x.failedCall(ctx, c, err, outcomeNotRun)
 		case t == nil:
 			return nil, unknownTool(name)
 		case t.flaw != "":
@@ -86,15 +82,17 @@ func (x *exchange) callServer(ctx context.Context, c *connection, name string, a
 		} else if mismatch != nil {
 			continue
 		}
-		result, err := x.resultFor(ctx, u, x.serverRequest(t, arguments))
+		req := x.serverRequest(t, arguments)
+		result, err := x.resultFor(ctx, u, req)
+		if _, forClient := errors.AsType[*rpcError](err); err == nil || forClient {
+			return result, err
+		}
 		s, _ := u.session.last()
-		switch refused, ok := errors.AsType[*rpcError](err); {
-		case err == nil:
-			return result, nil
-		case !ok:
-			return x.failedCall(c, err)
-		case fresh || refused.Code != codeHeaderMismatch || s == nil || !s.modern:
-			return x.refusedCall(c, refused)
+		switch refused, ok := errors.AsType[*refusal](err); {
+		case ok && x.passesOn(refused):
+			return nil, refused.rpc
+		case !ok || fresh || !refused.hasRPCCode(codeHeaderMismatch) || s == nil || !s.modern:
+			return x.failedCall(ctx, c, err, req.outcome())
 		}
 	}
 }
@@ -122,9 +120,9 @@ func findTool(ctx context.Context, u *upstream, c *connection, name string, fres
 }
 
 // serverRequest returns the request that calls a tool at its server.
-func (x *exchange) serverRequest(t *tool, arguments json.RawMessage) request {
+func (x *exchange) serverRequest(t *tool, arguments json.RawMessage) *request {
 	params, meta := x.message.Params, x.message.Params.child("_meta")
-	req := request{
+	req := &request{
 		method: methodCallTool, params: object{"name": encode(t.name)}, meta: meta.only("progressToken"),
 		keyWorks: x.caller.Valid, onProgress: x.progressRelay(), onReplica: x.reply.markReplica,
 	}
@@ -141,17 +139,6 @@ func (x *exchange) serverRequest(t *tool, arguments json.RawMessage) request {
 	return req
 }
 
-// failedCall returns the result of a call that got no answer from the server. It returns the error
-// itself if the person can help by connecting the account, or if the key may not make the call.
-func (x *exchange) failedCall(c *connection, err error) (object, error) {
-	if isNotConnected(err) || errors.Is(err, proxy.ErrTokenRefused) || errors.Is(err, model.ErrNarrowRefused) || errors.Is(err, access.ErrPolicy) {
-		return nil, err
-	}
-	p := x.problemOf(err)
-	p.Integration = c.integration.ID
-	return errorResult(c.title()+": "+p.Error(), p), nil
-}
-
 func textResult(text string) fields {
 	return fields{"content": []fields{{"type": "text", "text": text}}}
 }
@@ -160,6 +147,7 @@ func textResult(text string) fields {
 func errorResult(text string, p problem) object {
 	result := textResult(text)
 	p.Detail = ""
+	p.Advice = ""
 	result["isError"], result["_meta"] = true, fields{metaProblem: p}
 	return result.object()
 }

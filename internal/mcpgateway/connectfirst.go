@@ -10,7 +10,6 @@ import (
 
 	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/proxy"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -63,9 +62,6 @@ func (x *exchange) whenConnected(ctx context.Context, c *connection, fn func(con
 	}
 	if c.connected() {
 		result, err := fn(ctx, c)
-		if errors.Is(err, proxy.ErrTokenRefused) {
-			return x.reportRefusedToken(ctx, c), nil
-		}
 		if refusal, ok := errors.AsType[*model.NarrowRefusal](err); ok {
 			return x.reportNarrowRefusal(ctx, c, refusal), nil
 		}
@@ -143,14 +139,8 @@ func (x *exchange) askToConnect(ctx context.Context, c *connection, elicit bool)
 		state = "The connection to " + c.title() + " no longer works (" + string(p.Code) + ")."
 	}
 	link, err := x.link(ctx, c)
-	switch {
-	case errors.Is(err, ErrNoLink) && c.account != nil && !x.key.MayChange(c.account):
-		return errorResult(state+" The account is shared, so the user must ask an administrator to connect it. Then repeat this call.", p), nil
-	case errors.Is(err, ErrNoLink):
-		return errorResult(state+" Ask the user to connect it in the application, and then repeat this call.", p), nil
-	case err != nil:
-		why := x.problemOf(err)
-		return errorResult(state+" No link to connect it could be made: "+why.Error(), p), nil
+	if err != nil {
+		return errorResult(state+" "+x.whoCanConsent(c, err)+" Then repeat this call.", p), nil
 	}
 	p.Link = &link
 	text := fmt.Sprintf("%s Ask the user to open this link, and repeat this call when they have connected:\n%s", state, link.URL.Reveal())
@@ -181,20 +171,6 @@ func (x *exchange) reportIncident(ctx context.Context, c *connection) object {
 	return errorResult(text+" If the user does not want to wait, they can open this link:\n"+link.URL.Reveal(), p)
 }
 
-// reportRefusedToken answers a call whose token the server refuses, although the account counts as active.
-// grantd can take minutes to be sure that the grant no longer works, for example if there is no refresh
-// token. The person need not wait for that.
-func (x *exchange) reportRefusedToken(ctx context.Context, c *connection) object {
-	p := problem{Code: wire.CodeTokenRefused, Integration: c.integration.ID}
-	text := c.title() + " refuses the account's token (" + string(p.Code) + "). Try again in a minute. If it still does, the account must be connected again"
-	link, err := x.link(ctx, c)
-	if err != nil {
-		return errorResult(text+".", p)
-	}
-	p.Link = &link
-	return errorResult(text+", for which the user can open this link:\n"+link.URL.Reveal(), p)
-}
-
 // lacksConsent reports whether an error names scopes for which a link can ask.
 func lacksConsent(err error) bool {
 	refusal, ok := errors.AsType[*model.NarrowRefusal](err)
@@ -210,7 +186,7 @@ func (x *exchange) reportNarrowRefusal(ctx context.Context, c *connection, r *mo
 	}
 	link, err := x.link(ctx, c, r.Scopes...)
 	if err != nil {
-		return errorResult(text, p)
+		return errorResult(text+" "+x.whoCanConsent(c, err), p)
 	}
 	p.Link = &link
 	return errorResult(text+" Ask the user to open this link, and repeat this call when they have consented:\n"+link.URL.Reveal(), p)

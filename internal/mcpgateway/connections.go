@@ -58,6 +58,8 @@ type connection struct {
 	// superseded means that the account was disconnected and another one of the integration exists, so
 	// that the agent is not invited to connect this one.
 	superseded bool
+	// instructions are nil if the server has none, and until its tools have been listed.
+	instructions *serverInstructions
 }
 
 func (c *connection) connected() bool {

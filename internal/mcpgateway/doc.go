@@ -25,8 +25,11 @@
 //	list.go          tools/list
 //	call.go          tools/call
 //	result.go        a server's result, error and progress, as the client may get them
+//	failure.go       the result of a failed call, and whether it may have been carried out
+//	scopes.go        the link or the advice for a scope that a server demands
 //	owntools.go      the tools that grantd adds
 //	holders.go       the holders and organisations of connections, as data
+//	instructions.go  the instructions of servers, as data
 //	search.go        the ranking of tools for a query
 //	connectfirst.go  the answers that carry a connect link
 //	changes.go       the stream that announces a changed list of tools
@@ -35,6 +38,9 @@
 //
 //	upstream.go      the handshake with one server, and requests to it
 //	transport.go     Streamable HTTP: one message, and its answer as JSON or as a stream
+//	refusal.go       the table of answers without a result
+//	serveranswer.go  what a server said in such an answer
+//	untrusted.go     the bounds of a server's texts
 //	tool.go          a server's list of tools, made safe for strict clients
 //	schema.go        the repair of schemas that are not valid
 //	inputschema.go   input schemas in the form that models accept

@@ -33,7 +33,8 @@ const (
 )
 
 const instructions = "The tools act for the user at other services. If a result contains a link, show the link to the user, " +
-	"and repeat the call when they have connected. " + toolSearch + " finds tools that are not in your list, and " + toolCall + " calls them."
+	"and repeat the call when they have connected. " + toolSearch + " finds tools that are not in your list, and " + toolCall + " calls them. " +
+	"If " + toolListConnections + " is in your list, call it before you first use a service: it has the service's notes on its tools."
 
 // exchange is one HTTP request of a client, and its answer.
 type exchange struct {
@@ -207,6 +208,10 @@ type problem struct {
 	Cause       wire.Cause     `json:"cause,omitempty"`
 	Scope       wire.WaitScope `json:"scope,omitempty"`
 	Incident    string         `json:"incident,omitempty"`
+	Outcome     outcome        `json:"outcome,omitempty"`
+	Advice      string         `json:"advice,omitempty"`
+	RetryAfter  int            `json:"retry_after_seconds,omitempty"`
+	Answer      *serverAnswer  `json:"untrusted_answer,omitempty"`
 }
 
 // Error implements error.
@@ -216,14 +221,18 @@ func (x *exchange) problemOf(err error) problem {
 	if p, ok := errors.AsType[*problem](err); ok {
 		return *p
 	}
-	if refused, ok := errors.AsType[*rpcError](err); ok {
-		return *serverProblem("answered with the error %v", refused)
+	if refused, ok := errors.AsType[*refusal](err); ok {
+		return refused.problem()
 	}
 	p := x.caller.Explain(err)
 	if p.Reason != "" {
 		p.Detail += " Reason: " + p.Reason
 	}
-	return problem{Code: p.Code, Detail: p.Detail, Cause: p.Cause, Scope: p.Scope, Incident: p.Incident}
+	explained := problem{Code: p.Code, Detail: p.Detail, Cause: p.Cause, Scope: p.Scope, Incident: p.Incident}
+	if unavailable, ok := errors.AsType[*model.Unavailable](err); ok {
+		explained.adviseToWait(unavailable.RetryAfter)
+	}
+	return explained
 }
 
 // errorOf returns the JSON-RPC error for err.

@@ -38,8 +38,8 @@ type Names interface {
 	ToolNameHolder(ctx context.Context, name toolnames.ToolName, accounts []model.Ref, claim bool) (int, error)
 }
 
-// Proxy sends a request to the server of an account, if the policy of the call's key allows that. A
-// proxy.Proxy is one.
+// Proxy sends a request to the server of an account, if the policy of the call's key allows that. It returns
+// every answer with its challenge, and errors without the credential. A proxy.Proxy is one.
 type Proxy interface {
 	Do(r *http.Request, c proxy.Call) (*http.Response, error)
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"strings"
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/profile"
@@ -25,8 +24,8 @@ const (
 
 var listConnectionsDefinition = encode(fields{
 	"name": toolListConnections,
-	"description": "Lists the user's connected accounts, with the person who holds each, the organisations that it opens, and the prefix of its tools' names. " +
-		"Call it to choose between several accounts of one service.",
+	"description": "Lists the user's connected accounts, with the person who holds each, the organisations that it opens, the prefix of its tools' names, " +
+		"and the service's notes on how to use those tools. Call it before you first use a service, and to choose between several accounts of one service.",
 	"inputSchema": fields{"type": "object", "properties": fields{
 		"offset": fields{"type": "integer", "description": "The next_offset of an earlier result, to see further accounts."},
 	}},
@@ -40,6 +39,8 @@ type listedConnection struct {
 	Integration string         `json:"integration"`
 	Connected   bool           `json:"connected"`
 	Profile     *listedProfile `json:"untrusted_profile,omitempty"`
+
+	Instructions *serverInstructions `json:"untrusted_instructions,omitempty"`
 }
 
 type listedProfile struct {
@@ -53,6 +54,9 @@ func (c *connection) hasProfile() bool {
 	return c.account != nil && !c.superseded && len(c.account.CurrentDescription().Profile) > 0
 }
 
+// hasDetails reports whether toolListConnections says more about a connection than the list of tools does.
+func (c *connection) hasDetails() bool { return c.hasProfile() || c.instructions != nil }
+
 // listConnections runs toolListConnections.
 func (x *exchange) listConnections(ctx context.Context, all []*connection, arguments json.RawMessage) object {
 	var in struct{ Offset int }
@@ -61,6 +65,7 @@ func (x *exchange) listConnections(ctx context.Context, all []*connection, argum
 	}
 	existing := slices.DeleteFunc(slices.Clone(all), func(c *connection) bool { return c.account == nil || c.superseded })
 	from := min(max(in.Offset, 0), len(existing))
+	x.takeInventory(ctx, existing[from:], searchMaxAge)
 	out := fields{}
 	if next := from + x.addConnections(ctx, out, existing[from:]); next < len(existing) {
 		out["next_offset"] = next
@@ -68,12 +73,21 @@ func (x *exchange) listConnections(ctx context.Context, all []*connection, argum
 	return structuredResult(out)
 }
 
-// addChoices adds to the result of a search those of its connections between which the agent must choose.
-func (x *exchange) addChoices(ctx context.Context, out fields, mentioned []*connection) {
-	choices := slices.DeleteFunc(mentioned, func(c *connection) bool { return !c.hasSiblings || !c.hasProfile() })
-	slices.SortFunc(choices, func(a, b *connection) int { return strings.Compare(a.name, b.name) })
-	if choices = slices.Compact(choices); len(choices) > 0 {
-		x.addConnections(ctx, out, choices)
+// addMentioned adds to the result of a search those of its connections that have instructions, or between which the
+// agent must choose. If not all fit, it keeps those that are mentioned first.
+func (x *exchange) addMentioned(ctx context.Context, out fields, mentioned []*connection) {
+	var wanted []*connection
+	for _, c := range mentioned {
+		isChoice := c.hasSiblings && c.hasProfile()
+		if (isChoice || c.instructions != nil) && !slices.Contains(wanted, c) {
+			wanted = append(wanted, c)
+		}
+	}
+	if len(wanted) == 0 {
+		return
+	}
+	if more := len(wanted) - x.addConnections(ctx, out, wanted); more > 0 {
+		out["more_connections"] = more
 	}
 }
 
@@ -85,7 +99,13 @@ func (x *exchange) addConnections(ctx context.Context, out fields, all []*connec
 		if size >= maxConnectionsBytes {
 			break
 		}
-		one := encode(listedConnection{Name: c.name, ToolPrefix: c.prefix, Integration: c.integration.ID, Connected: c.connected(), Profile: x.profileOf(ctx, &c.account.Account)})
+		one := encode(listedConnection{
+			Name: c.name, ToolPrefix: c.prefix, Integration: c.integration.ID, Connected: c.connected(),
+			Profile: x.profileOf(ctx, &c.account.Account), Instructions: c.instructions,
+		})
+		if c.instructions != nil {
+			out["about_instructions"] = untrustedInstructionsNotice
+		}
 		listed = append(listed, one)
 		size += len(one)
 	}

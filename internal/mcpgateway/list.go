@@ -3,13 +3,10 @@ package mcpgateway
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"maps"
 	"slices"
 	"sync"
 	"time"
-
-	"github.com/grantd/grantd/internal/proxy"
 )
 
 // listPatience is how long a list of tools waits for one server. A slower server goes on answering in
@@ -45,7 +42,7 @@ type inventory struct {
 }
 
 // takeInventory asks all servers for their tools at the same time. A list that is younger than maxAge
-// is not requested again.
+// is not requested again. It also gives the connections their instructions.
 func (x *exchange) takeInventory(ctx context.Context, all []*connection, maxAge time.Duration) inventory {
 	lists, errs := make([][]*tool, len(all)), make([]error, len(all))
 	var asked sync.WaitGroup
@@ -55,6 +52,7 @@ func (x *exchange) takeInventory(ctx context.Context, all []*connection, maxAge 
 			asked.Go(func() {
 				defer release()
 				lists[i], errs[i] = u.knownTools(ctx, maxAge, listPatience)
+				c.instructions = u.instructionsFor(lists[i])
 				if u.toolsFromReplica.Load() {
 					x.reply.markReplica()
 				}
@@ -66,7 +64,7 @@ func (x *exchange) takeInventory(ctx context.Context, all []*connection, maxAge 
 	for i, c := range all {
 		switch {
 		case c.superseded:
-		case !c.connected() || isNotConnected(errs[i]) || errors.Is(errs[i], proxy.ErrTokenRefused) || lacksConsent(errs[i]):
+		case !c.connected() || needsPerson(errs[i]):
 			found.notConnected = append(found.notConnected, c)
 		case errs[i] != nil:
 			p := x.problemOf(errs[i])
@@ -121,7 +119,7 @@ func (x *exchange) listTools(ctx context.Context) (object, error) {
 	if x.account == nil || len(found.tools) == 0 {
 		tools = append(tools, searchToolDefinition, callToolDefinition)
 	}
-	if x.account == nil && slices.ContainsFunc(all, (*connection).hasProfile) {
+	if x.account == nil && slices.ContainsFunc(all, (*connection).hasDetails) {
 		tools = append(tools, listConnectionsDefinition)
 	}
 	result := fields{"tools": tools}

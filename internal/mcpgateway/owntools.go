@@ -60,6 +60,9 @@ var callToolDefinition = encode(fields{
 // are not known until the account works.
 func connectTool(c *connection) fields {
 	description := c.title() + " is not connected, so its tools are not listed. Call this tool if you need them. It tells you how the user can connect."
+	if c.connected() {
+		description = c.title() + " does not list its tools for the account's token. Call this tool if you need them. It tells you why, and what the user can do."
+	}
 	if c.incident() != "" {
 		description = "The connection to " + c.title() + " is refused at the moment, so its tools are not listed. " + model.IncidentAdvice + " Call this tool to learn whether it works again."
 	}
@@ -78,7 +81,7 @@ func (x *exchange) reportConnected(ctx context.Context, c *connection) (object, 
 	defer release()
 	tools, err := u.tools.get(ctx, 0, fetchTimeout)
 	if err != nil {
-		return x.failedCall(c, err)
+		return x.failedCall(ctx, c, err, "")
 	}
 	if u.toolsFromReplica.Load() {
 		x.reply.markReplica()
@@ -91,8 +94,12 @@ func (x *exchange) reportConnected(ctx context.Context, c *connection) (object, 
 	if len(tools) > mostNames {
 		names = append(names, fmt.Sprintf("and %d more", len(tools)-mostNames))
 	}
-	return textResult(fmt.Sprintf("%s is connected, and has %d tools: %s. If they are not in your list, get their input schemas with %s, and call them with %s.",
-		c.title(), len(tools), strings.Join(names, ", "), toolSearch, toolCall)).object(), nil
+	text := fmt.Sprintf("%s is connected, and has %d tools: %s. If they are not in your list, get their input schemas with %s, and call them with %s.",
+		c.title(), len(tools), strings.Join(names, ", "), toolSearch, toolCall)
+	if given := u.instructionsFor(tools); given != nil {
+		text += "\n" + untrustedInstructionsNotice + "\n" + string(encode(fields{"untrusted_instructions": given}))
+	}
+	return textResult(text).object(), nil
 }
 
 // searchTools runs toolSearch.
@@ -111,7 +118,7 @@ func (x *exchange) searchTools(ctx context.Context, all []*connection, arguments
 	matches := rank(found.tools, in.Query)
 	page := matches[min(max(in.Offset, 0), len(matches)):]
 	tools := []object{}
-	mentioned := slices.Clone(found.notConnected)
+	var mentioned []*connection
 	for _, t := range page[:min(len(page), in.Limit, maxSearchLimit)] {
 		d := t.definition().only("name", "title", "description", "annotations")
 		d["inputSchema"] = t.exactInput // A model reads it as text, so it may have any form.
@@ -129,7 +136,10 @@ func (x *exchange) searchTools(ctx context.Context, all []*connection, arguments
 	if len(found.unavailable) > 0 {
 		out["unavailable"] = found.unavailable
 	}
-	x.addChoices(ctx, out, mentioned)
+	if slices.ContainsFunc(found.unavailable, func(p problem) bool { return p.Answer != nil }) {
+		out["about_unavailable"] = untrustedAnswerNotice
+	}
+	x.addMentioned(ctx, out, append(mentioned, found.notConnected...))
 	return structuredResult(out)
 }
 

@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// The pool keeps at most maxUpstreams upstreams, whose lists of tools have at most maxPoolBytes
+	// The pool keeps at most maxUpstreams upstreams, whose tools and instructions have at most maxPoolBytes
 	// together, and none that was not used for maxIdle. Upstreams that are in use can exceed these limits.
 	maxUpstreams = 10_000
 	maxPoolBytes = 64 << 20
@@ -105,7 +105,7 @@ func (p *pool) release(e *pooled) {
 	defer p.mu.Unlock()
 	e.users--
 	if e.users == 0 && p.byID[e.id] == e {
-		e.place, e.since, e.weight = p.idle.PushBack(e), time.Now(), e.upstream.toolBytes.Load()
+		e.place, e.since, e.weight = p.idle.PushBack(e), time.Now(), e.upstream.weight()
 		p.weight += e.weight
 		p.trim()
 	}
@@ -146,7 +146,7 @@ func (p *pool) sweep() {
 	p.weight = 0
 	for place := p.idle.Front(); place != nil; place = place.Next() {
 		e := place.Value.(*pooled)
-		e.weight = e.upstream.toolBytes.Load()
+		e.weight = e.upstream.weight()
 		p.weight += e.weight
 	}
 	p.trim()

@@ -11,7 +11,7 @@ import (
 const maxStateRounds = 10
 
 // resultFor sends a call to its server, and returns the result in a form that the client's revision allows.
-func (x *exchange) resultFor(ctx context.Context, u *upstream, req request) (object, error) {
+func (x *exchange) resultFor(ctx context.Context, u *upstream, req *request) (object, error) {
 	result, err := u.request(ctx, req)
 	for round := 0; err == nil && !x.modern && result.text("resultType") == resultInputRequired; round++ {
 		if len(result.child("inputRequests")) > 0 || round == maxStateRounds {
@@ -70,17 +70,23 @@ func checkInputRequests(requests, declared object) error {
 	return &rpcError{Code: codeMissingCapability, Message: "The tool needs a capability that the client has not declared.", Data: encode(fields{"requiredCapabilities": missing})}
 }
 
-// refusedCall passes on the error with which a server answered a call. An error with a code that MCP reserves becomes
-// a result, unless it means the same between grantd and the client. The client would apply it to its own request.
-func (x *exchange) refusedCall(c *connection, refused *rpcError) (object, error) {
-	switch code := refused.Code; {
-	case code == codeURLElicitation && !x.modern && x.elicits(), code == codeMissingCapability && x.modern:
-	case code == codeURLElicitation:
-		return x.failedCall(c, serverProblem("asks the user to open a page first: %s %.2000s", refused.Message, refused.Data))
-	case code <= codeHeaderMismatch && code >= codeLastReserved, code == codeNoResource && x.modern:
-		return x.failedCall(c, refused)
+// passesOn reports whether the client gets the error with which a server answered a call. An error with a code that MCP
+// reserves becomes a result, unless it means the same between grantd and the client. The client would apply it to its
+// own request.
+func (x *exchange) passesOn(refused *refusal) bool {
+	if !refused.isToolsError() {
+		return false
 	}
-	return nil, refused
+	switch code := refused.rpc.Code; code {
+	case codeURLElicitation:
+		return !x.modern && x.elicits()
+	case codeMissingCapability:
+		return x.modern
+	case codeNoResource:
+		return !x.modern
+	default:
+		return code > codeHeaderMismatch || code < codeLastReserved
+	}
 }
 
 // progressRelay returns a function that passes on the progress of one call. It drops notifications that the client

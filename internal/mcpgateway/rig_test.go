@@ -36,6 +36,7 @@ type world struct {
 	names   *toolnames.Store
 	replica bool // Tokens come from a replica.
 	unsure  bool // A refused token does not show that its grant has been revoked.
+	narrows bool // Accounts yield narrow tokens.
 
 	mu           sync.Mutex
 	accounts     map[model.Ref]model.AccountView
@@ -177,7 +178,10 @@ func (w *world) Refresh(_ context.Context, ref model.Ref, _ *uint64) (model.Acco
 	return model.AccountView{}, model.ErrNeedsReauth
 }
 
-func (w *world) NarrowToken(_ context.Context, _ model.Ref, r model.NarrowRequest) (model.Token, error) {
+func (w *world) NarrowToken(ctx context.Context, ref model.Ref, r model.NarrowRequest) (model.Token, error) {
+	if w.narrows {
+		return w.Token(ctx, ref, 0)
+	}
 	return model.Token{}, &model.NarrowRefusal{Code: model.CodeNotGranted, Scopes: r.Scopes}
 }
 
@@ -216,6 +220,7 @@ type client struct {
 
 	deleted          atomic.Bool // The key no longer works.
 	sent             atomic.Int64
+	linkScopes       atomic.Pointer[[]string] // of the last link
 	session, version string
 }
 
@@ -246,7 +251,8 @@ func (c *client) IntegrationOfMissing(ref model.Ref) (*integration.Integration, 
 
 const linkPrefix = "https://grants.example/connect/"
 
-func (c *client) Link(ctx context.Context, ref model.Ref, _ string, _ ...string) (wire.Link, error) {
+func (c *client) Link(ctx context.Context, ref model.Ref, _ string, scopes ...string) (wire.Link, error) {
+	c.linkScopes.Store(&scopes)
 	if a, err := c.w.Account(ctx, ref); c.key.ConfirmURL == "" || err == nil && !c.key.MayChange(&a) {
 		return wire.Link{}, ErrNoLink
 	}

@@ -14,6 +14,7 @@ import (
 // the folder tests use the servers of the official SDKs. This one can also misbehave.
 type server struct {
 	modern, sessions, streams bool
+	instructions              string
 
 	mu       sync.Mutex
 	tools    []any
@@ -88,7 +89,7 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set(headerSession, strconv.Itoa(s.opened))
 			s.open[strconv.Itoa(s.opened)] = true
 		}
-		s.answer(w, m, fields{"protocolVersion": "2025-06-18", "capabilities": fields{"tools": fields{}}})
+		s.answer(w, m, fields{"protocolVersion": "2025-06-18", "capabilities": fields{"tools": fields{}}, "instructions": s.instructions})
 	case !s.modern && version != "2025-06-18":
 		sendJSON(w, http.StatusBadRequest, message{Error: &rpcError{Code: -32000, Message: "unsupported version"}})
 	case s.sessions && !s.open[session]:
@@ -98,7 +99,7 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case !m.isRequest():
 		w.WriteHeader(http.StatusAccepted)
 	case m.Method == methodDiscover:
-		s.answer(w, m, fields{"supportedVersions": []string{modernVersion}})
+		s.answer(w, m, fields{"supportedVersions": []string{modernVersion}, "instructions": s.instructions})
 	case m.Method == methodListTools:
 		from, _ := strconv.Atoi(m.Params.text("cursor"))
 		result := fields{"tools": s.tools[from:]}

@@ -52,12 +52,13 @@ func (u *upstream) readTools(ctx context.Context) ([]*tool, error) {
 		return slices.SortedFunc(maps.Values(byName), func(a, b *tool) int { return strings.Compare(a.name, b.name) })
 	}
 	for range maxToolPages {
-		result, err := u.request(ctx, request{method: methodListTools, params: params, onReplica: func() { replica = true }})
+		result, err := u.request(ctx, &request{method: methodListTools, params: params, onReplica: func() { replica = true }})
 		// An empty cursor is a cursor. Servers that mean the end of the list by it refuse it, or begin again.
-		if _, refused := errors.AsType[*rpcError](err); refused && string(params["cursor"]) == `""` {
+		refused, ok := errors.AsType[*refusal](err)
+		if ok && refused.rpc != nil && string(params["cursor"]) == `""` {
 			return complete(), nil
 		}
-		if refused, ok := errors.AsType[*rpcError](err); ok && refused.Code == codeNoMethod {
+		if ok && refused.hasRPCCode(codeNoMethod) {
 			return nil, nil // The server has only prompts or resources.
 		}
 		if err != nil {

@@ -3,6 +3,7 @@ package mcpgateway
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -10,7 +11,6 @@ import (
 	"maps"
 	"mime"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -34,32 +34,13 @@ const (
 
 var (
 	errLongResponse = serverProblem("sent a message of more than %d MiB", maxResponse>>20)
-	errBrokenOff    = serverProblem("broke off its answer, and may have carried the request out")
+	errBrokenOff    = serverProblem("broke off its answer")
 )
 
-// answer is a server's answer to a request.
+// answer is a server's result for a request.
 type answer struct {
-	status    int
+	result    object
 	sessionID string
-	response  message // is zero if the body had none
-}
-
-func (a answer) result(method string) (object, error) {
-	switch {
-	case a.response.Error != nil:
-		return nil, a.response.Error
-	case a.response.Result == nil || a.status != http.StatusOK:
-		return nil, serverProblem("answered with the HTTP status %d, and without a result", a.status)
-	}
-	return a.response.Result, checkResultType(method, a.response.Result)
-}
-
-// rejectsSession reports whether the server refused a request, without carrying it out, because the
-// handshake no longer holds. The specification demands 404 for that, but many servers answer 400.
-func (a answer) rejectsSession() bool {
-	aboutRequest := []int{codeInvalidParams, codeNoMethod, codeHeaderMismatch, codeMissingCapability}
-	return (a.status == http.StatusNotFound || a.status == http.StatusBadRequest) &&
-		(a.response.Error == nil || !slices.Contains(aboutRequest, a.response.Error.Code))
 }
 
 // send sends one HTTP request through the proxy. It follows one redirect, which the proxy allows only
@@ -112,7 +93,7 @@ func (u *upstream) tell(ctx context.Context, s *session, m message) error {
 	return res.Body.Close()
 }
 
-// roundTrip sends one request and reads the server's answer.
+// roundTrip sends one request and reads the server's answer. If that has no result, the error is a *refusal.
 func (u *upstream) roundTrip(ctx context.Context, s *session, req request) (a answer, err error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
@@ -127,29 +108,43 @@ func (u *upstream) roundTrip(ctx context.Context, s *session, req request) (a an
 	if err != nil {
 		return a, err
 	}
-	a = answer{status: res.StatusCode, sessionID: res.Header.Get(headerSession)}
+	a.sessionID = res.Header.Get(headerSession)
 	if req.onReplica != nil && res.Header.Get(proxy.HeaderReplica) != "" {
 		req.onReplica()
 	}
+	var response message
+	var body []byte
 	if isStream(res) {
-		if s.id == "" {
-			s = &session{modern: s.modern, version: s.version, id: a.sessionID}
-		}
-		a.response, err = (&stream{u: u, session: s, id: m.ID, onProgress: req.onProgress}).await(ctx, res.Body)
-		return a, err
+		open := &session{modern: s.modern, version: s.version, id: cmp.Or(s.id, a.sessionID)}
+		response, err = (&stream{u: u, session: open, id: m.ID, onProgress: req.onProgress}).await(ctx, res.Body)
+	} else {
+		response, body, err = readResponse(res, m.ID)
 	}
-	defer res.Body.Close()
-	body, err := io.ReadAll(io.LimitReader(res.Body, maxResponse+1))
 	switch {
 	case err != nil:
-		return a, errBrokenOff
+		return a, err
+	case response.Error != nil, response.Result == nil, res.StatusCode != http.StatusOK:
+		return a, newRefusal(req.method, s, res, body, response.Error)
+	}
+	a.result = response.Result
+	return a, checkResultType(req.method, a.result)
+}
+
+// readResponse reads and closes a body that is no stream. The response is zero if the body has none.
+func readResponse(res *http.Response, id json.RawMessage) (response message, body []byte, err error) {
+	defer res.Body.Close()
+	body, err = io.ReadAll(io.LimitReader(res.Body, maxResponse+1))
+	switch {
+	case err != nil:
+		return response, nil, errBrokenOff
 	case len(body) > maxResponse:
-		return a, errLongResponse
+		return response, nil, errLongResponse
 	}
-	if a.response, _ = decodeMessage(body); a.response.Result != nil && !a.response.answers(m.ID) {
-		return a, serverProblem("answered with the id of another request")
+	response, _ = decodeMessage(body)
+	if response.Result != nil && res.StatusCode == http.StatusOK && !response.answers(id) {
+		return message{}, nil, serverProblem("answered with the id of another request")
 	}
-	return a, nil
+	return response, body, nil
 }
 
 // cancel tells a legacy server to stop a call. A modern server stops when the connection closes.

@@ -11,7 +11,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/grantd/grantd/internal/proxy"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/wire"
 )
@@ -37,6 +36,8 @@ type upstream struct {
 	toolBytes atomic.Int64
 	// toolsFromReplica means that the tools were read with a token from a replica.
 	toolsFromReplica atomic.Bool
+	// instructions are those of the last handshake. They outlast its session, as the tools do.
+	instructions atomic.Pointer[serverInstructions]
 }
 
 // session is what the handshake with a server has established.
@@ -59,6 +60,8 @@ type request struct {
 	keyWorks   func() bool
 	onProgress func(method string, params object)
 	onReplica  func()
+	// mayHaveRun is set when a server may have carried the request out, and is never cleared.
+	mayHaveRun bool
 }
 
 func (g *Gateway) newUpstream(key *access.Key, c *connection) *upstream {
@@ -66,6 +69,15 @@ func (g *Gateway) newUpstream(key *access.Key, c *connection) *upstream {
 	u.session.g, u.session.fetch = g, u.handshake
 	u.tools.g, u.tools.fetch = g, u.readTools
 	return u
+}
+
+// weight returns about how many bytes the upstream keeps in memory.
+func (u *upstream) weight() int64 {
+	size := u.toolBytes.Load()
+	if given := u.instructions.Load(); given != nil {
+		size += int64(len(given.Text))
+	}
+	return size
 }
 
 // serverProblem describes a server that does not answer as MCP requires.
@@ -88,36 +100,34 @@ func (u *upstream) handshake(ctx context.Context) (*session, error) {
 	// own, and the client's response could arrive at another node.
 	params := fields{"protocolVersion": legacyVersion, "capabilities": fields{}, "clientInfo": u.g.implementation()}
 	a, err := u.roundTrip(ctx, &session{}, request{method: methodInitialize, params: params.object()})
-	if err != nil {
-		return nil, err
-	}
-	if a.offersModernVersion() { // The discovery has met a passing fault.
+	if offersModernVersion(err) { // The discovery has met a passing fault.
+		_, _ = u.discover(ctx) // Only for the instructions, without which the tools still work.
 		return &session{modern: true, version: modernVersion}, nil
 	}
-	result, err := a.result(methodInitialize)
-	if refused, ok := errors.AsType[*rpcError](err); ok {
-		err = serverProblem("refused the handshake: %v", refused)
-	}
 	if err != nil {
 		return nil, err
 	}
-	s := &session{version: result.text("protocolVersion"), id: a.sessionID}
+	u.instructions.Store(instructionsIn(a.result))
+	s := &session{version: a.result.text("protocolVersion"), id: a.sessionID}
 	if !slices.Contains(legacyVersions, s.version) {
 		return nil, serverProblem("speaks the revision %.40q, which grantd does not know", s.version)
 	}
 	return s, u.tell(ctx, s, message{Method: "notifications/initialized"})
 }
 
-// discover reports whether the server is a modern one. Legacy servers refuse the request in many ways,
-// so it returns only errors of the proxy.
+// discover reports whether the server is a modern one. Legacy servers refuse the request in many ways, so it
+// returns only errors of the proxy, and refusals that the handshake would meet too.
 func (u *upstream) discover(ctx context.Context) (modern bool, err error) {
 	probe, cancel := context.WithTimeout(ctx, discoveryTimeout)
 	defer cancel()
 	s, req := &session{modern: true, version: modernVersion}, request{method: methodDiscover}
 	a, err := u.roundTrip(probe, s, req)
 	// A server that refuses a version and offers the same one may be in the middle of an upgrade.
-	if a.offersModernVersion() {
+	if offersModernVersion(err) {
 		a, err = u.roundTrip(probe, s, req)
+	}
+	if refused, ok := errors.AsType[*refusal](err); ok && !refused.hasStatus(http.StatusUnauthorized, http.StatusTooManyRequests) {
+		return false, nil
 	}
 	if _, odd := errors.AsType[*problem](err); odd || err != nil && probe.Err() != nil {
 		return false, ctx.Err()
@@ -125,19 +135,20 @@ func (u *upstream) discover(ctx context.Context) (modern bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	return slices.Contains(asTexts(a.response.Result["supportedVersions"]), modernVersion), nil
+	u.instructions.Store(instructionsIn(a.result))
+	return slices.Contains(asTexts(a.result["supportedVersions"]), modernVersion), nil
 }
 
 // offersModernVersion reports whether the server has refused a request's version, and supports the modern one.
-func (a answer) offersModernVersion() bool {
-	e := a.response.Error
-	return e != nil && e.Code == codeUnsupportedVersion && slices.Contains(asTexts(asObject(e.Data)["supported"]), modernVersion)
+func offersModernVersion(err error) bool {
+	refused, ok := errors.AsType[*refusal](err)
+	return ok && refused.hasRPCCode(codeUnsupportedVersion) && slices.Contains(asTexts(asObject(refused.rpc.Data)["supported"]), modernVersion)
 }
 
-// request sends a request and returns its result. An *rpcError is the server's own answer. If the server
+// request sends a request and returns its result. A *refusal is the server's own answer. If the server
 // has forgotten the session, request opens a new one and sends the request once more. If the server denies
 // access, the session may be the reason, so the next request opens a new one.
-func (u *upstream) request(ctx context.Context, req request) (object, error) {
+func (u *upstream) request(ctx context.Context, req *request) (object, error) {
 	for attempt := 0; ; attempt++ {
 		s, err := u.currentSession(ctx)
 		if err != nil {
@@ -146,19 +157,28 @@ func (u *upstream) request(ctx context.Context, req request) (object, error) {
 		if req.keyWorks != nil && !req.keyWorks() {
 			return nil, errKeyEnded
 		}
-		a, err := u.roundTrip(ctx, s, req)
-		repeat := err == nil && attempt == 0 && a.rejectsSession()
-		denied := errors.Is(err, proxy.ErrTokenRefused) || a.status == http.StatusUnauthorized || a.status == http.StatusForbidden
-		if repeat || denied && s.id != "" {
+		a, err := u.roundTrip(ctx, s, *req)
+		req.mayHaveRun = req.mayHaveRun || mayHaveRun(err)
+		refused, ok := errors.AsType[*refusal](err)
+		if !ok {
+			return a.result, err
+		}
+		repeat := attempt == 0 && refused.rejectsSession()
+		if repeat || refused.hadSession && refused.hasStatus(http.StatusUnauthorized, http.StatusForbidden) {
 			u.session.forget(func(current *session) bool { return current == s })
 		}
-		if err != nil {
-			return nil, err
-		}
 		if !repeat {
-			return a.result(req.method)
+			return nil, refused
 		}
 	}
+}
+
+// outcome returns what has become of a request that failed.
+func (req *request) outcome() outcome {
+	if req.mayHaveRun {
+		return outcomeUnknown
+	}
+	return outcomeNotRun
 }
 
 // compose returns the message and the headers of a request in the form of the server's era.

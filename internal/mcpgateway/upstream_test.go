@@ -42,7 +42,7 @@ func TestServerThatOffersOnlyAnUnknownVersionGetsNoCall(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		c, s := connected(w, true, &server{modern: true})
 		failDiscovery(s, http.NotFound, "2099-01-01")
-		if res := c.call("files__read", nil); !strings.Contains(res.text(), "refused the handshake") || len(s.got(methodCallTool)) > 0 {
+		if res := c.call("files__read", nil); !strings.Contains(res.text(), "in the handshake") || len(s.got(methodCallTool)) > 0 {
 			t.Errorf("the call got %s", res.http.Body)
 		}
 	})

@@ -11,6 +11,9 @@ import (
 // request is treated like one of [Proxy.Serve]: it needs the same policy, counts towards the same
 // limits, and is repeated if its token is refused. Of the request's URL, only the query is used.
 //
+// An answer 401 and the header WWW-Authenticate are returned, because they reach no MCP client. The credential is
+// removed from the body of an error, because grantd may quote that body.
+//
 // The request's context bounds the whole exchange. The request is under way until the body of the
 // answer is closed.
 func (p *Proxy) Do(r *http.Request, c Call) (*http.Response, error) {
@@ -18,7 +21,7 @@ func (p *Proxy) Do(r *http.Request, c Call) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
-	res, err := p.do(r, &forward{Call: c, onStream: func() {}})
+	res, err := p.do(r, &forward{Call: c, isComposed: true, onStream: func() {}})
 	if err != nil {
 		leave()
 		return nil, err

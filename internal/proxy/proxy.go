@@ -225,6 +225,7 @@ type forward struct {
 	// lastCallFailed is from the default token, see [model.Token].
 	lastCallFailed bool
 	isKeyRefused   bool // see [WithKeyCheck]
+	isComposed     bool // by grantd, see [Proxy.Do]
 
 	status   int                // of the API's answer; 0: none yet
 	verdict  verdict.Verdict    // on that answer
@@ -349,7 +350,7 @@ func (p *Proxy) answered(res *http.Response) error {
 	if res.StatusCode == http.StatusForbidden {
 		p.noteScopes(res.Request.Context(), f, res.Header)
 	}
-	if f.target.integration.MCP != nil || advertisesResourceMetadata(res.Header) {
+	if !f.isComposed && (f.target.integration.MCP != nil || advertisesResourceMetadata(res.Header)) {
 		if res.StatusCode == http.StatusUnauthorized {
 			return ErrTokenRefused
 		}
@@ -361,7 +362,7 @@ func (p *Proxy) answered(res *http.Response) error {
 	if f.listsTools {
 		hideTools(f.Key, res)
 	}
-	if res.StatusCode >= http.StatusBadRequest && f.target.scheme.QuotedInErrors() {
+	if res.StatusCode >= http.StatusBadRequest && (f.isComposed || f.target.scheme.QuotedInErrors()) {
 		return redactBody(res, f.target.scheme.Secrets(f.token))
 	}
 	return nil

@@ -31,6 +31,8 @@ import (
 type mcpGate struct {
 	*httptest.Server
 	server atomic.Pointer[url.URL]
+	// intercept may answer a request in place of the server. It reports whether it did.
+	intercept atomic.Pointer[func(http.ResponseWriter, *http.Request) bool]
 
 	mu     sync.Mutex
 	asked  map[string]bool // addresses of requests with a token
@@ -52,7 +54,9 @@ func startMCPGate(t *testing.T) *mcpGate {
 	}
 	// Without duplex, net/http sometimes cuts off a stream that begins before it has seen the end of the request.
 	g.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		forward.ServeHTTP(duplex.Wrap(w, r))
+		if intercept := g.intercept.Load(); intercept == nil || !(*intercept)(w, r) {
+			forward.ServeHTTP(duplex.Wrap(w, r))
+		}
 	}))
 	t.Cleanup(g.Close)
 	return g

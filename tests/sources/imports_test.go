@@ -165,7 +165,7 @@ var importRules = []importRule{
 	{folder: "internal/proxy", ours: []string{"internal/cache", "wire", "internal/model", "internal/monitoring/apioutage", "internal/telemetry/tracing", "internal/proxy/githttp", "internal/registry/access", "internal/catalog", "internal/apiauth", "internal/verdict", "internal/oauth", "internal/outgoing", "internal/integration", "internal/registry"}, never: []string{pebble, raft, memberlist}},
 	{folder: "internal/connect/exchange", ours: []string{"internal/model", "internal/time", "internal/catalog", "internal/integration", "internal/profile", "internal/registry", "internal/connect"}, never: []string{"net/http"}},
 	{folder: "internal/connect/offers", ours: []string{"wire", "internal/model", "internal/connect"}, never: []string{"net/http"}},
-	{folder: "internal/mcpgateway", ours: []string{"wire", "internal/model", "internal/integration", "internal/registry", "internal/connect", "internal/proxy", "internal/profile"}, never: []string{pebble, raft, memberlist}},
+	{folder: "internal/mcpgateway", ours: []string{"wire", "internal/model", "internal/integration", "internal/registry", "internal/connect", "internal/oauth", "internal/proxy", "internal/profile"}, never: []string{pebble, raft, memberlist}},
 	{folder: "envelope/rotation", ours: []string{"internal/model", "internal/time/retry", "internal/time/clock", "envelope"}, never: []string{pebble, raft, memberlist}},
 	{folder: "internal/backup", never: []string{raft, memberlist, "net/http"}},
 	{folder: "internal/backup/bucket", ours: []string{"internal/model", "internal/outgoing", "internal/backup", "internal/input/textfile", "internal/time/retry", "internal/audit/signature"}, never: []string{raft, memberlist}},
