@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/grantd/grantd/internal/catalog"
+	"github.com/grantd/grantd/internal/catalog/consentrules"
 	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/model"
@@ -234,7 +236,11 @@ func (a *api) postedCallback(req *request) error {
 	if id := req.r.PathValue("id"); id != "" {
 		path = "/oauth/callback/" + url.PathEscape(id)
 	}
-	return req.sendTo(a.Connect.PublicURL() + path + "?" + form.Encode())
+	var entry *catalog.Provider
+	if in := a.Connect.Appearance(form.Get("state")).Integration; in != nil {
+		entry = &in.Entry
+	}
+	return req.sendTo(a.Connect.PublicURL() + path + "?" + consentrules.QueryOfPosted(entry, form).Encode())
 }
 
 // answerLookahead answers requests that do not come from a person's click: HEAD requests, and

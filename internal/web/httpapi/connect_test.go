@@ -352,7 +352,7 @@ func TestCallbackParametersArePassedOnUnchanged(t *testing.T) {
 	}
 	w.FakeConnect.Params = nil
 	posted := url.Values{"state": {"s"}, "code": {"a", "b"}}
-	rec = w.Call("POST", "/callback", "", posted.Encode(), "Content-Type", apitest.FormType)
+	rec = w.Call("POST", "/callback", "", posted.Encode()+"&user=Ada", "Content-Type", apitest.FormType)
 	if rec.Code != 303 || rec.Header().Get("Location") != "https://grants.example.com/callback?"+posted.Encode() || w.FakeConnect.Params != nil {
 		t.Errorf("posted: %d %v", rec.Code, rec.Header())
 	}
