@@ -185,6 +185,8 @@ antiAffinity: soft
 # zone, and shards move so that their replicas are in different zones. A constraint for topology.kubernetes.io/zone
 # in topologySpreadConstraints replaces the chart's.
 zones: none
+# With hard: in how many zones the nodes must run. 0: in those that have machines, even if that is only one.
+minZones: 0
 
 podDisruptionBudget:
   enabled: true

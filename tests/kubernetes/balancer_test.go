@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"os/exec"
 	"regexp"
 	"strings"
 	"testing"
@@ -73,6 +74,16 @@ func TestWhatLeadsToTheBalancer(t *testing.T) {
 	}
 }
 
+// startBalancer runs HAProxy with the chart's file, for nodes at a port such as ":1234". It returns the addresses of the
+// API and of the probe.
+func startBalancer(t *testing.T, values, port string, dns *balancer.NameServer) (haproxy *exec.Cmd, addr, probe string) {
+	t.Helper()
+	_, config, _ := strings.Cut(named(t, render(t, values, "balancer.enabled=true"), "ConfigMap", "grantd-balancer"), "haproxy.cfg: |\n")
+	addr, probe = process.FreeAddr(t), process.FreeAddr(t)
+	config = strings.NewReplacer(":::8420 v4v6", addr, ":::8421 v4v6", probe, ":8420", port, "parse-resolv-conf", "nameserver test "+dns.Addr.String()).Replace(config)
+	return balancer.Start(t, probe, "haproxy", "-db", "-f", rig.TempFile(t, config+"\n")), addr, probe
+}
+
 // TestTheBalancerFindsThePodsThatAreLeft runs HAProxy with the chart's file. One stand-in is the Service of
 // the ready pods, and three are the pods themselves.
 func TestTheBalancerFindsThePodsThatAreLeft(t *testing.T) {
@@ -89,10 +100,7 @@ func TestTheBalancerFindsThePodsThatAreLeft(t *testing.T) {
 			dns.Set("grantd-nodes.default.svc.cluster.local", "127.2.0.1", "127.2.0.2", "127.2.0.3")
 
 			values := map[string]string{"http": "", "https": "tls: {secretName: api}"}[scheme]
-			_, config, _ := strings.Cut(named(t, render(t, values, "balancer.enabled=true"), "ConfigMap", "grantd-balancer"), "haproxy.cfg: |\n")
-			addr, probe := process.FreeAddr(t), process.FreeAddr(t)
-			config = strings.NewReplacer(":::8420 v4v6", addr, ":::8421 v4v6", probe, ":8420", port, "parse-resolv-conf", "nameserver test "+dns.Addr.String()).Replace(config)
-			balancer.Start(t, probe, "haproxy", "-db", "-f", rig.TempFile(t, config+"\n"))
+			_, addr, probe := startBalancer(t, values, port, dns)
 			client := &http.Client{Timeout: 4 * time.Second, Transport: &http.Transport{DisableKeepAlives: true, TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
 			wantProbe := func(status int) {
 				t.Helper()

@@ -210,7 +210,7 @@ func takesTheChart(t *testing.T, s *apiServer) {
 		"all options":  {"certificates.from=cert-manager", "certificates.issuer.name=nodes", "serviceMonitor.enabled=true", "alerts.enabled=true", "ingress.enabled=true", "ingress.className=nginx", "networkPolicy.enabled=true", "antiAffinity=hard", "persistence.storageClassName=fast", "priorityClassName=high", "podAnnotations.a=b", "nodeSelector.disk=ssd"},
 		"a KMS":        {"kek=aws-kms://arn:aws:kms:eu-west-1:111122223333:alias/grantd", "serviceAccount.annotations.role=grantd", "config.log.level=debug"},
 		"five, own":    {"replicas=5", "existingSecret=mine", "service.type=LoadBalancer", "podDisruptionBudget.enabled=false", "antiAffinity=none"},
-		"balancer":     {"balancer.enabled=true", "zones=hard", "networkPolicy.enabled=true", "networkPolicy.callers[0].podSelector.matchLabels.app=crm"},
+		"balancer":     {"balancer.enabled=true", "zones=hard", "minZones=3", "networkPolicy.enabled=true", "networkPolicy.callers[0].podSelector.matchLabels.app=crm"},
 		"one":          {"replicas=1"},
 		"renamed":      {"names.grantd-1=grantd-1b"},
 		"reused":       {"names=null"}, // the values of a release that did not have this one

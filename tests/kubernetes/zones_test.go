@@ -10,7 +10,7 @@ import (
 func TestZonesAreOptIn(t *testing.T) {
 	const ownSpread = "topologySpreadConstraints: [{maxSkew: 2, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway}]"
 	const otherSpread = "topologySpreadConstraints: [{maxSkew: 1, topologyKey: rack, whenUnsatisfiable: ScheduleAnyway}]"
-	spread := regexp.MustCompile(`maxSkew: (\d)\s+topologyKey: topology.kubernetes.io/zone\s+whenUnsatisfiable: (\w+)`)
+	spread := regexp.MustCompile(`maxSkew: (\d)\s+(?:minDomains: (\d)\s+)?topologyKey: topology.kubernetes.io/zone\s+whenUnsatisfiable: (\w+)`)
 	for _, tc := range []struct {
 		values, spread string
 		variables      int
@@ -18,15 +18,16 @@ func TestZonesAreOptIn(t *testing.T) {
 		{"", "", 0},
 		{"zones: null", "", 0},
 		{ownSpread, "2 ScheduleAnyway", 0},
-		{pageBlocks(t, "yaml values")["Zones"][0], "1 DoNotSchedule", 1},
+		{pageBlocks(t, "yaml values")["Zones"][0], "1 DoNotSchedule 3", 1},
 		{"zones: soft", "1 ScheduleAnyway", 1},
+		{"zones: soft\nminZones: 3", "1 ScheduleAnyway", 1}, // Kubernetes would refuse minDomains here.
 		{"zones: hard\n" + otherSpread, "1 DoNotSchedule", 1},
 		{"zones: hard\n" + ownSpread, "2 ScheduleAnyway", 1},
 		{"zones: hard\nenv: [{name: GRANTD_CLUSTER_ZONE, value: own}]", "1 DoNotSchedule", 1},
 	} {
 		set, got := rendered(t, render(t, tc.values), "StatefulSet"), ""
 		for _, m := range spread.FindAllStringSubmatch(set, -1) {
-			got += m[1] + " " + m[2]
+			got += strings.TrimSpace(m[1] + " " + m[3] + " " + m[2])
 		}
 		if variables := strings.Count(set, "name: GRANTD_CLUSTER_ZONE"); got != tc.spread || variables != tc.variables {
 			t.Errorf("%q: the spread is %q, and %d variables name the zone", tc.values, got, variables)

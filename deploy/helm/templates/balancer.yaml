@@ -69,6 +69,8 @@ spec:
             - {name: probe, containerPort: 8421}
           livenessProbe: {tcpSocket: {port: probe}, periodSeconds: 10, failureThreshold: 6}
           readinessProbe: {httpGet: {path: /ready, port: probe}, periodSeconds: 2, timeoutSeconds: 2}
+          lifecycle:
+            preStop: {httpGet: {path: /leave, port: probe}}
           volumeMounts:
             - {name: config, mountPath: /etc/balancer, readOnly: true}
       volumes:

@@ -69,7 +69,11 @@ spec:
       {{- end }}
       {{- if $addZones }}
       {{- $when := eq .Values.zones "hard" | ternary "DoNotSchedule" "ScheduleAnyway" }}
-      {{- $spread = append $spread (dict "maxSkew" 1 "topologyKey" "topology.kubernetes.io/zone" "whenUnsatisfiable" $when "labelSelector" $own) }}
+      {{- $overZones := dict "maxSkew" 1 "topologyKey" "topology.kubernetes.io/zone" "whenUnsatisfiable" $when "labelSelector" $own }}
+      {{- if and (eq .Values.zones "hard") .Values.minZones }}
+      {{- $_ := set $overZones "minDomains" (int .Values.minZones) }}
+      {{- end }}
+      {{- $spread = append $spread $overZones }}
       {{- end }}
       {{- include "grantd.fields" (dict "affinity" $affinity "topologySpreadConstraints" $spread) | nindent 6 }}
       {{- if or $restore .Values.extraInitContainers }}
