@@ -81,6 +81,19 @@ func TestRecipesForQueues(t *testing.T) {
 			q.add(mailbox, "replaced")
 			q.finish(0, "replaced")
 
+			t.Log("of a recurring job's three missed runs, one follows the reconnect")
+			_, err = q.node.client(t).DisconnectAs(q.ctx, mailbox, wire.RevokeNever)
+			must(t, err)
+			q.add(mailbox, "recurring")
+			for range 4 { // BullMQ queues a run only when the one before it begins.
+				q.drain()
+			}
+			q.connect(mailbox)
+			call = q.await("recurring", 0)
+			q.add(otherMailbox, "behind")
+			call.status <- http.StatusOK
+			q.await("behind", 0).status <- http.StatusOK
+
 			t.Log("in an outage, a job with a cached token runs, and one without waits")
 			q.connect("third/mail")
 			q.node.control(t, "PUT /outages/grantd", "", http.StatusNoContent)

@@ -13,11 +13,14 @@ export async function runWorker<Data extends { account: string }>(
 ): Promise<void> {
   const redis = options.connection
   const queue = new Queue(name, { connection: redis, prefix: options.prefix })
-  const waiting = (account: string) => queue.toKey(`account:${account}`)
+  const waiting = (account: string) => queue.toKey(`waiting:${account}`)
 
   async function run(job: Job<Data>, lock?: string): Promise<unknown> {
     const account = grantd.account(job.data.account)
-    await redis.srem(waiting(account.name), String(job.id))
+    const id = String(job.id)
+    // All runs of a recurring job share one slot, so only one of them waits.
+    const slot = [waiting(account.name), job.repeatJobKey ? `repeat:${job.repeatJobKey}` : id] as const
+    if ((await redis.hget(...slot)) === id) await redis.hdel(...slot)
     if (!isHalting(await stateOf(account))) {
       try {
         return await work(job, account)
@@ -27,8 +30,9 @@ export async function runWorker<Data extends { account: string }>(
         if (state !== undefined && !isHalting(state)) throw error
       }
     }
+    await redis.hsetnx(...slot, id)
+    if (job.repeatJobKey && (await redis.hget(...slot)) !== id) return 'skipped'
     // A delay uses no attempt. It also ends by itself, so a missed event strands no job.
-    await redis.sadd(waiting(account.name), String(job.id))
     await job.moveToDelayed(Date.now() + 10 * 60_000, lock)
     // No event will come if the account is already active again, or if grantd is down.
     if (!isHalting(await stateOf(account))) await reschedule(job, 5000)
@@ -40,9 +44,9 @@ export async function runWorker<Data extends { account: string }>(
   try {
     for await (const { account, state } of grantd.follow({}, { signal })) {
       if (state !== 'active') continue
-      for (const id of await redis.smembers(waiting(account))) {
+      for (const [field, id] of Object.entries(await redis.hgetall(waiting(account)))) {
         const job = await queue.getJob(id)
-        await (job ? reschedule(job, 0) : redis.srem(waiting(account), id))
+        await (job ? reschedule(job, 0) : redis.hdel(waiting(account), field))
       }
     }
   } finally {

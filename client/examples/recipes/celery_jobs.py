@@ -28,7 +28,7 @@ app.conf.update(
 
 
 @contextlib.contextmanager
-def account_for(task: Task, name: str) -> Iterator[Account]:
+def account_for(task: Task, name: str, *, recurring: bool = False) -> Iterator[Account]:
     """Yield an account. If it does not work, store the task with its id and its count of retries."""
     if state_of(name) not in HALTING:
         try:
@@ -40,7 +40,9 @@ def account_for(task: Task, name: str) -> Iterator[Account]:
             if not must_wait and state_of(name) not in {*HALTING, None}:
                 raise
     signature = task.signature_from_request(retries=task.request.retries)
-    redis.hset(WAITING + name, uuid.uuid4().hex, json.dumps(signature))
+    # All runs of a recurring task share one field, so only the last of them waits.
+    field = json.dumps([name, task.name, signature.args, signature.kwargs]) if recurring else uuid.uuid4().hex
+    redis.hset(WAITING + name, field, json.dumps(signature))
     raise Ignore
 
 
