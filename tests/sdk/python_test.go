@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/grantd/grantd/tests/support/process"
@@ -30,6 +31,25 @@ func python(t *testing.T, dir string, args ...string) *exec.Cmd {
 func TestPythonClient(t *testing.T) {
 	t.Parallel()
 	run(t, python(t, "client/python", "-m", "pytest"))
+}
+
+// TestPythonAdapterWithTheOldestGoogleAuth uses the packages of requirements-oldest.txt.
+func TestPythonAdapterWithTheOldestGoogleAuth(t *testing.T) {
+	t.Parallel()
+	oldest, err := filepath.Abs(filepath.Join(root, "bin", "python-oldest"))
+	must(t, err)
+	if _, err := os.Stat(filepath.Join(oldest, "installed")); err != nil {
+		process.Missing(t, "the oldest Python packages are not installed; make deps installs them: %v", err)
+	}
+	withOldest := func(args ...string) string {
+		cmd := python(t, "client/python", args...)
+		cmd.Env = append(cmd.Env, "PYTHONPATH="+oldest)
+		return run(t, cmd)
+	}
+	if file := withOldest("-c", "import google.auth; print(google.auth.__file__)"); !strings.Contains(file, oldest) {
+		t.Fatalf("Python imports %s", file)
+	}
+	withOldest("-m", "pytest", "tests/test_conformance.py", "tests/test_vendors.py", "-k", "google")
 }
 
 func TestPythonExample(t *testing.T) {

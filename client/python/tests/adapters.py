@@ -46,7 +46,7 @@ def google_requests(account, api):
 
 def google_urllib3(account, api):
     http = AuthorizedHttp(account.google_credentials())
-    return lambda: http.request("GET", api).json()["name"]
+    return lambda: json.loads(http.request("GET", api).data)["name"]
 
 
 def google_httplib2(account, api):

@@ -2,6 +2,7 @@
 
 import json
 import logging
+import re
 import time
 import traceback
 import uuid
@@ -39,8 +40,11 @@ def test_conformance(dev, grantd, tenant, serve, clock, caplog, adapter, steps):
 
 def test_the_manual_names_the_tested_versions():
     manual = (ROOT / "docs/use/python.md").read_text("utf-8")
-    named = {f"{each.package} {version(each.package).rpartition('.')[0]}" for each in ADAPTERS.values()}
-    assert [name for name in named if f"| {name} |" not in manual] == []
+    requirements = (ROOT / "client/python/requirements-oldest.txt").read_text("utf-8")
+    oldest = dict(re.findall(r"^(\S+)==(\S+)", requirements, re.MULTILINE))
+    for package in {each.package for each in ADAPTERS.values()}:
+        tested = [each.rpartition(".")[0] for each in (oldest.get(package), version(package)) if each]
+        assert f"| {package} {' and '.join(tested)} |" in manual
 
 
 class Runner:

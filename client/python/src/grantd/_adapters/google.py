@@ -67,10 +67,8 @@ class Credentials(google.auth.credentials.Credentials):
         self._take(self._tokens.get().within(_timeout(request)))
         if _is_used_up(_refused_body()):
             # An error is the only way to keep google-auth from repeating the request.
-            raise RefreshError(
-                "the request was refused, and its body cannot be sent twice; send it again with a new body",
-                retryable=True,
-            )
+            message = "the request was refused, and its body cannot be sent twice; send it again with a new body"
+            raise _new_refresh_error(message, retryable=True)
 
     def _watch_transport(self) -> None:
         for module, function in _TRANSPORTS:
@@ -137,4 +135,13 @@ def _is_used_up(body: object) -> bool:
 
 def _refresh_error(error: GrantdError) -> Exception:
     """Return the error that Google's libraries expect of credentials."""
-    return RefreshError(str(error), retryable=error.temporary)
+    return _new_refresh_error(str(error), retryable=error.temporary)
+
+
+def _new_refresh_error(message: str, *, retryable: bool) -> Exception:
+    """Return a RefreshError that has the attribute `retryable`, which old versions of google-auth lack."""
+    if hasattr(RefreshError, "retryable"):
+        return RefreshError(message, retryable=retryable)
+    error = RefreshError(message)
+    vars(error)["retryable"] = retryable
+    return error
