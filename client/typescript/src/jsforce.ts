@@ -1,6 +1,7 @@
 // The adapter for jsforce, which keeps a token of its own and asks for another one only after a refusal.
 import { GrantdError, isTemporary } from './errors.js'
-import { guardRedirects, isVersion1, promiseClassOf, withStream, withToken, type HttpRequest, type Transport } from './jsforcetransport.js'
+import { Downloads, failStreams, holdBack, mayUpload, refusedUpload, type Requester } from './jsforcestreams.js'
+import { guardRedirects, isVersion1, promiseClassOf, withStream, withToken, type HttpRequest, type Outgoing, type Sending, type Transport } from './jsforcetransport.js'
 import { accessTokenOf, type Token, type TokenCache } from './tokens.js'
 
 export interface JsforceConfig {
@@ -15,7 +16,7 @@ interface RefreshDelegate {
   waitRefresh(): Promise<void>
 }
 
-interface Internals {
+interface Internals extends Partial<Requester> {
   instanceUrl?: string
   accessToken?: string
   _transport?: Transport
@@ -45,9 +46,16 @@ export class JsforceSession<Client extends object> {
     if (!transport) throw new TypeError('grantd: account.jsforce needs the class Connection of jsforce')
     const Promise1 = isVersion1(transport) && promiseClassOf(transport, instanceUrlOf(token))
     guardRedirects(transport)
-    this.#watchAnswers(transport)
-    if (Promise1) this.#readInTransport(transport, Promise1)
-    else if (delegate) this.#readBeforeRequests(delegate)
+    if (Promise1) {
+      this.#watchAnswers(transport)
+      this.#readInTransport(transport, Promise1)
+      // No request may wait for the delegate. The cache lets concurrent refreshes share one report.
+      Object.defineProperty(delegate, '_refreshing', { get: () => false, set: () => undefined })
+    } else {
+      this.#watchAnswers(transport, new Downloads())
+      failStreams(this.client as Requester)
+      if (delegate) this.#readBeforeRequests(delegate)
+    }
   }
 
   #use(token: Token): void {
@@ -89,30 +97,53 @@ export class JsforceSession<Client extends object> {
   /** In jsforce 1, a request that waits for the delegate has no `stream`, so it waits in the transport. */
   #readInTransport(transport: Transport, Promise1: PromiseConstructor): void {
     const send = transport.httpRequest.bind(transport)
+    const streamed = new WeakSet<HttpRequest>()
     transport.httpRequest = (request) => {
-      const held = this.#token
-      if (this.#tokens.cached() === held) return send(request)
-      let sending: ReturnType<typeof send> | undefined
-      const start = () => (sending ??= send(withToken(request, accessTokenOf(held), accessTokenOf(this.#token))))
-      const read = this.#tokens.get().then((token) => this.#use(token))
-      const answer = read.then(start, (error: unknown) => {
-        if (!sending) throw error
-        return sending
+      if (streamed.has(request) && mayUpload(request)) return withStream(Promise1.reject<undefined>(refusedUpload()), () => undefined)
+      const sending = this.#tokens.cached() === this.#token ? send(request) : this.#sendAfterReading(request, send, Promise1)
+      const { stream } = sending
+      return withStream(sending, () => {
+        streamed.add(request)
+        return stream()
       })
-      // The stream is the outgoing request itself, so it cannot wait.
-      return withStream(Promise1.resolve(answer), () => start().stream())
     }
   }
 
-  #watchAnswers(transport: Transport): void {
+  #sendAfterReading(request: HttpRequest, send: (request: HttpRequest) => Sending, Promise1: PromiseConstructor): Sending {
+    const held = this.#token
+    const current = () => withToken(request, accessTokenOf(held), accessTokenOf(this.#token))
+    const read = this.#tokens.get().then((token) => this.#use(token))
+    let sending: Sending | undefined
+    const answer = read.then(() => (sending ??= send(current())))
+    return withStream(Promise1.resolve(answer), () => {
+      if (sending) return sending.stream()
+      sending = send(request)
+      const outgoing = sending.stream() as Outgoing
+      const instanceUrl = instanceUrlOf(this.#token)
+      const headers = read.then(() => {
+        if (instanceUrl !== instanceUrlOf(this.#token)) throw new Error('grantd: the account has moved to another instance; open the stream again')
+        return current().headers
+      })
+      holdBack(outgoing, headers)
+      return outgoing
+    })
+  }
+
+  #watchAnswers(transport: Transport, downloads?: Downloads): void {
     const send = transport.httpRequest.bind(transport)
     transport.httpRequest = (request, options) => {
+      if (downloads?.isRepeatedUpload(request)) throw refusedUpload()
+      const attempt = (outgoing: HttpRequest) => {
+        const sending = send(this.#atInstance(outgoing), options)
+        downloads?.watch(request, sending)
+        return sending
+      }
       const sent = this.#token
-      const first = send(this.#atInstance(request), options)
+      const first = attempt(request)
       const answer = first.then(async (response) => {
         if (response && response.statusCode >= 400) this.#failed = sent
         const again = response?.statusCode === 403 && (await this.#afterForbidden(request, sent))
-        return again ? send(this.#atInstance(again), options) : response
+        return again ? attempt(again) : response
       })
       return Object.assign(answer, { stream: first.stream })
     }

@@ -7,7 +7,7 @@ export interface HttpRequest {
   body?: unknown
 }
 
-type Sending = Promise<{ statusCode: number } | undefined> & { stream: () => unknown }
+export type Sending = Promise<{ statusCode: number } | undefined> & { stream: () => unknown }
 
 export interface Transport {
   httpRequest(request: HttpRequest, options?: { followRedirect?: unknown }): Sending
@@ -19,8 +19,13 @@ interface Transport1 extends Transport {
 }
 
 /** A request of the package `request`. */
-interface Outgoing {
+export interface Outgoing {
   uri: { href: string }
+  write(...args: unknown[]): unknown
+  end(...args: unknown[]): unknown
+  emit(event: string, ...args: unknown[]): unknown
+  hasHeader(name: string): string | false
+  setHeader(name: string, value: string): void
   removeHeader(name: string): void
 }
 

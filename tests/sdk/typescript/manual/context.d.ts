@@ -10,11 +10,16 @@ interface ParsedQuery {
 
 interface Reply {
   redirect(status: number, url: string): void
+  status(status: number): Reply
+  send(text: string): void
 }
+
+type Handler = (request: { query: ParsedQuery; session: { tenant: string; user: string } }, response: Reply) => unknown
 
 declare global {
   const Grantd: typeof client.Grantd
   const errorOfResponse: typeof client.errorOfResponse
+  const findError: typeof client.findError
   const isEvent: typeof client.isEvent
   const isNeedsReauth: typeof client.isNeedsReauth
   const verifyWebhook: typeof client.verifyWebhook
@@ -27,5 +32,5 @@ declare global {
   const link: { id: string }
   const connectImap: (account: client.Account, user: string, server: object) => Promise<{ mailboxOpen(name: string): Promise<{ exists: number }>; logout(): Promise<void> }>
   const jobs: { setRunning(account: string, running: boolean): void }
-  const app: { get(path: string, handler: (request: { query: ParsedQuery; session: { tenant: string; user: string } }, response: Reply) => unknown): void }
+  const app: { get(path: string, ...handlers: Handler[]): void }, requireSignIn: Handler
 }
