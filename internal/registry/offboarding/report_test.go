@@ -251,3 +251,27 @@ func TestAReportCountsDeletedAccountsWhoseGrantsMayBeValid(t *testing.T) {
 		}
 	}
 }
+
+func TestAReportCountsErasedGrantsWithoutAnAccount(t *testing.T) {
+	asked := time.Now().Add(-time.Hour).UTC()
+	world := &histories{lines: map[string][]model.NumberedLine{}}
+	for _, id := range []string{"a", "b"} {
+		world.add(id, model.StateDisconnected, asked.Add(-time.Hour), time.Now(), model.WhatRevoked, model.WhatDisconnected)
+	}
+	o := newOffboarding(t, world)
+	grant := model.AccountlessGrant{Ref: model.Ref{Tenant: "globex", ID: "a"}}
+	grant.Outcome = model.GrantKept
+	if err := o.Owned.Accountless.Record(t.Context(), grant); err != nil {
+		t.Fatal(err)
+	}
+	j := jobs.Job{ID: "r1", AskedAt: asked, Stage: jobs.StageDone, Accountless: map[string]int{"unconfirmed": 1}}
+	if got := signedReport(t, o, j).OtherGrants; !maps.Equal(got, j.Accountless) {
+		t.Errorf("before the deletion, the report has %v", got)
+	}
+	if err := o.Owned.Accountless.Erase(t.Context(), "globex", ""); err != nil {
+		t.Fatal(err)
+	}
+	if got := signedReport(t, o, j).OtherGrants; !maps.Equal(got, map[string]int{"deleted": 1}) {
+		t.Errorf("after the deletion, the report has %v", got)
+	}
+}
