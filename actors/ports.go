@@ -110,8 +110,9 @@ type Provider interface {
 	// Revoke ends the grant of refresh and access token at the provider, with the
 	// client that got it, even where its integration was deleted since.
 	// model.ErrNoRevocation: it has no way to. Other errors are *model.Failure where
-	// the provider, or what is known of it, is the reason.
-	Revoke(ctx context.Context, r model.TokenRequest) error
+	// the provider, or what is known of it, is the reason. Without an error, isAccepted is false if the provider
+	// has called the tokens invalid, so that the request has not reached the person's other tokens.
+	Revoke(ctx context.Context, r model.TokenRequest) (isAccepted bool, err error)
 }
 
 // Integrations looks up integrations and marks them; [integrations.Store] implements it.

@@ -85,8 +85,7 @@ func (r *Revoker) storeDiscarded(ctx context.Context, res *result) error {
 		d.Revoked = append(d.Revoked, stored)
 		d.After.Outcomes = d.After.Outcomes.With(res.summary(d.Now))
 		countSecrets(d, v)
-		isCovered := d.Rec.State == model.StateActive && r.revocationCovers(d.Rec, &v.Account)
-		if res.outcome != model.GrantRevoked && !isCovered {
+		if res.outcome != model.GrantRevoked { // The account's older tokens may be invalid, and then cannot revoke this grant.
 			d.After.OtherGrants.Add(model.OtherUnconfirmed, 1)
 		}
 		return nil

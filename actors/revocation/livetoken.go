@@ -41,7 +41,7 @@ func (r *Revoker) revoke(ctx context.Context, v model.Revocation) (model.Revocat
 	case errors.Is(err, errNoLiveToken):
 		return v, asFinal(cmp.Or(refused, err)) // Another try would send the spent refresh token again (I3).
 	case err != nil:
-		return v, ignoreInvalidGrant(err)
+		return v, asInvalidGrant(err)
 	}
 	return v, r.ask(ctx, v)
 }
@@ -57,10 +57,10 @@ func asFinal(refusal error) error {
 	return &final
 }
 
-// ignoreInvalidGrant returns nil if a refresh failed because the grant is invalid.
-func ignoreInvalidGrant(err error) error {
+// asInvalidGrant returns errWasInvalid if a refresh failed because the grant is invalid.
+func asInvalidGrant(err error) error {
 	if f, ok := errors.AsType[*model.Failure](err); ok && f.Class == model.Terminal && f.Sent {
-		return nil
+		return errWasInvalid
 	}
 	return err
 }

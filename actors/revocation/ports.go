@@ -88,7 +88,7 @@ type Secrets interface {
 // Provider asks authorization servers. The interface of that name in package actors describes the methods.
 type Provider interface {
 	Refresh(ctx context.Context, r model.TokenRequest) (model.Grant, error)
-	Revoke(ctx context.Context, r model.TokenRequest) error
+	Revoke(ctx context.Context, r model.TokenRequest) (isAccepted bool, err error)
 }
 
 // Organisations is what the removal of organisations' connections needs. The interfaces Profiles and Organisations in

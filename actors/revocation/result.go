@@ -14,7 +14,8 @@ import (
 type result struct {
 	revocation model.Revocation
 	decision
-	outcome model.GrantOutcome
+	outcome    model.GrantOutcome
+	wasInvalid bool // see errWasInvalid
 }
 
 // errOverridden means that a disconnect has changed a revocation after a try had decided to spare its grant.
@@ -57,6 +58,7 @@ func (res *result) summary(now time.Time) model.RevocationSummary {
 	s.RevocationStatus = model.RevocationStatus{Outcome: res.outcome, At: now, Reason: cmp.Or(string(res.countsAs), res.reason)}
 	s.NextTryAt = time.Time{}
 	s.Deadline = time.Time{}
+	s.WasInvalid = s.WasInvalid || res.wasInvalid
 	if v.Origin == model.OriginDisconnect && v.State != model.RevocationPending {
 		s.Reason = model.ReasonDeferred
 	}

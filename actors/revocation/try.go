@@ -71,6 +71,9 @@ func (r *Revoker) revokeNow(ctx context.Context, f *facts, d decision) error {
 	v := &res.revocation
 	err := r.underPermit(ctx, &f.Account, func() (err error) {
 		*v, err = r.revoke(ctx, *v)
+		if res.wasInvalid = errors.Is(err, errWasInvalid); res.wasInvalid {
+			return nil
+		}
 		return err
 	})
 	switch {
@@ -162,6 +165,10 @@ func (r *Revoker) underPermit(ctx context.Context, a *model.Account, call func()
 // maxRequestTime can be short, because a revocation can be repeated.
 const maxRequestTime = 10 * time.Second
 
+// errWasInvalid finishes a revocation like a success. But it says nothing about the person's other tokens, which may be
+// from a later consent.
+var errWasInvalid = errors.New("the provider has called the tokens invalid")
+
 // ask opens the tokens and presents them, the refresh token first.
 func (r *Revoker) ask(ctx context.Context, v model.Revocation) error {
 	renewal, access, err := r.cfg.Secrets.OpenBoth(ctx, v.Account)
@@ -172,5 +179,9 @@ func (r *Revoker) ask(ctx context.Context, v model.Revocation) error {
 	defer cancel()
 	req := v.Account.TokenRequest(renewal, access)
 	req.ChangedAt = v.Account.UpdatedAt
-	return r.cfg.Provider.Revoke(ctx, req)
+	isAccepted, err := r.cfg.Provider.Revoke(ctx, req)
+	if err == nil && !isAccepted {
+		return errWasInvalid
+	}
+	return err
 }

@@ -54,7 +54,7 @@ func TestAudienceFitsTheEndPointCalled(t *testing.T) {
 				if _, err := client.Refresh(t.Context(), reg, model.NewSecret("r"), nil); err != nil {
 					t.Errorf("refresh: %v", err)
 				}
-				if err := client.Revoke(t.Context(), reg, model.NewSecret("x"), ""); err != nil {
+				if _, err := client.Revoke(t.Context(), reg, model.NewSecret("x"), ""); err != nil {
 					t.Errorf("revocation: %v", err)
 				}
 				if _, err := client.Introspect(t.Context(), reg, model.NewSecret("x")); err != nil {
@@ -87,7 +87,7 @@ func TestClientThatIsRefusedByAnyNameIsToldSo(t *testing.T) {
 	}), Options{})
 	reg := registration("https://p.example")
 	reg.Key, reg.Provider.TokenAuthMethod = newKey(t, "ES256"), catalog.PrivateKeyJWT
-	wantFailure(t, client.Revoke(t.Context(), reg, model.NewSecret("x"), ""), model.Misconfigured, "invalid_client", true)
+	wantFailure(t, errorOf(client.Revoke(t.Context(), reg, model.NewSecret("x"), "")), model.Misconfigured, "invalid_client", true)
 	if requests != 2 {
 		t.Errorf("%d requests", requests)
 	}

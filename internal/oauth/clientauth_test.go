@@ -103,7 +103,7 @@ func TestSignedClientProvesItselfAtEveryEndPoint(t *testing.T) {
 		seen := map[string]bool{}
 		for name, ask := range map[string]func(*Client) error{
 			"token":      refreshing(t, reg),
-			"revoke":     func(c *Client) error { return c.Revoke(t.Context(), reg, model.NewSecret("x"), "") },
+			"revoke":     func(c *Client) error { return errorOf(c.Revoke(t.Context(), reg, model.NewSecret("x"), "")) },
 			"introspect": func(c *Client) error { _, err := c.Introspect(t.Context(), reg, model.NewSecret("x")); return err },
 		} {
 			form, header := sentForm(t, reg, ask)

@@ -101,7 +101,7 @@ func TestIssuerAloneIsEnough(t *testing.T) {
 		if _, err := c.Refresh(t.Context(), reg, model.NewSecret("r"), nil); err != nil {
 			t.Fatalf("%s: %v", place, err)
 		}
-		if err := c.Revoke(t.Context(), reg, model.NewSecret("r"), ""); err != nil {
+		if _, err := c.Revoke(t.Context(), reg, model.NewSecret("r"), ""); err != nil {
 			t.Errorf("%s: %v", place, err)
 		}
 		if in, err := c.Introspect(t.Context(), reg, model.NewSecret("r")); err != nil || !in.Active {

@@ -27,7 +27,7 @@ func TestNoFailureShowsATokenThatTheProviderRepeats(t *testing.T) {
 			"userinfo":      errorOf(c.Userinfo(ctx, reg, token)),
 			"facts":         errorOf(c.Describe(ctx, reg, model.Inquiry{Account: &model.Account{Kind: model.KindOAuth2}, Token: model.Token{Secret: token}, Profile: true})),
 			"check":         c.VerifyAccess(ctx, reg, token),
-			"revocation":    c.Revoke(ctx, reg, token, HintRefreshToken),
+			"revocation":    errorOf(c.Revoke(ctx, reg, token, HintRefreshToken)),
 		} {
 			if f, ok := errors.AsType[*model.Failure](err); !ok || !f.Sent || strings.Contains(f.Error()+f.Message, text) {
 				t.Errorf("%s, answered with %s: %v", request, answer, err)

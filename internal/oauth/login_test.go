@@ -45,7 +45,7 @@ func TestALoginBringsASessionToken(t *testing.T) {
 	if err != nil || g.AccessToken.Reveal() != "s-1" || g.ExpiresIn != 10*time.Minute {
 		t.Errorf("%+v, %v", g, err)
 	}
-	if err := c.Revoke(t.Context(), signingIn(t), g.AccessToken, HintAccessToken); err != nil {
+	if _, err := c.Revoke(t.Context(), signingIn(t), g.AccessToken, HintAccessToken); err != nil {
 		t.Error(err)
 	}
 	want := []string{`POST https://eu.p.example/login  {"key":"dev-key","who":{"name":"ada","password":"hunter-22"}}`, "POST https://eu.p.example/logout s-1dev-key"}
@@ -57,7 +57,7 @@ func TestALoginBringsASessionToken(t *testing.T) {
 func TestASessionThatHasEndedNeedsNoSignOut(t *testing.T) {
 	for status, ended := range map[int]bool{401: true, 500: false} {
 		c, _ := answeredBy(status, jsonType, `{}`)
-		if err := c.Revoke(t.Context(), signingIn(t), model.NewSecret("s-1"), HintAccessToken); (err == nil) != ended {
+		if _, err := c.Revoke(t.Context(), signingIn(t), model.NewSecret("s-1"), HintAccessToken); (err == nil) != ended {
 			t.Errorf("HTTP %d: %v", status, err)
 		}
 	}
@@ -113,7 +113,7 @@ func TestACustomersClientTakesThePlaceOfTheIntegrations(t *testing.T) {
 	c, asked := answeredBy(200, jsonType, `{"access_token":"t-1","expires_in":3600}`)
 	g, err := c.ExchangeValues(t.Context(), reg, []string{"read"})
 	if err == nil {
-		err = c.Revoke(t.Context(), reg, g.AccessToken, HintAccessToken)
+		_, err = c.Revoke(t.Context(), reg, g.AccessToken, HintAccessToken)
 	}
 	want := []string{
 		"POST https://p.example/token  client_id=c-1&client_secret=theirs&grant_type=client_credentials&scope=read",

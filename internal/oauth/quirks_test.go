@@ -251,7 +251,7 @@ func TestRevocationInTheProvidersOwnWay(t *testing.T) {
 			if tc.change != nil {
 				tc.change(reg.Provider)
 			}
-			err := tcpClient(t).Revoke(deadlineIn(t, 20*time.Second), reg, model.NewSecret("t/1"), tc.hint)
+			_, err := tcpClient(t).Revoke(deadlineIn(t, 20*time.Second), reg, model.NewSecret("t/1"), tc.hint)
 			if tc.class != 0 {
 				if f := failure(t, err); f.Class != tc.class {
 					t.Errorf("%v, want %s", err, tc.class)

@@ -26,24 +26,24 @@ const (
 
 // Revoke ends a token at the provider (RFC 7009, or the provider's own way). The hint says
 // what it is; empty: unknown. A token that the provider does not know, or that has ended,
-// counts as revoked. A kind of token that it cannot revoke is left alone. The error is
+// counts as revoked. A kind of token that it cannot revoke is left alone. isAccepted is false in these cases. The error is
 // always a *[model.Failure]; without a revocation_url its code is
 // "bad_revocation_url". Its class is Terminal if a retry cannot change the refusal, Unrecognised for the provider's
 // refusals with an unknown cause, and Ambiguous for those that may not be the provider's.
-func (c *Client) Revoke(ctx context.Context, reg Registration, token model.Secret, hint string) error {
+func (c *Client) Revoke(ctx context.Context, reg Registration, token model.Secret, hint string) (isAccepted bool, err error) {
 	if failure := c.complete(ctx, &reg); failure != nil {
-		return failure
+		return false, failure
 	}
 	of := reg.Provider
 	if of.RevocationTakes != "" && hint != "" && hint != of.RevocationTakes {
-		return nil
+		return false, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
 	if of.ConnectBy == catalog.ByClient && len(reg.Values) > 0 {
 		asks, failure := reg.exchange()
 		if failure != nil {
-			return failure
+			return false, failure
 		}
 		reg = reg.withClient(asks.Client)
 	}
@@ -52,26 +52,26 @@ func (c *Client) Revoke(ctx context.Context, reg Registration, token model.Secre
 		request, failure = reg.logout(token), nil
 	}
 	if failure != nil {
-		return failure
+		return false, failure
 	}
 	answer, failure := c.sendSigned(ctx, request, c.send)
 	if failure != nil {
-		return failure
+		return false, failure
 	}
 	m := parse(answer.header, answer.body)
 	failure = classifyRevocation(of, answer, m)
 	if failure == nil {
-		return nil
+		return true, nil
 	}
 	sessionOver := of.ConnectBy == catalog.ByLogin && answer.status == http.StatusUnauthorized && failure.Class != model.Ambiguous
 	if sessionOver || saysTokenIsInvalid(of, answer, m, failure) || c.isAlreadyInvalid(ctx, reg, token, failure) {
-		return nil
+		return false, nil
 	}
 	if isRefusal(failure) {
 		failure.Class = classOfRefusal(of, answer, m, failure.Code)
 	}
 	hideSecrets(failure, token, reg.ClientSecret)
-	return failure
+	return false, failure
 }
 
 // classifyRevocation is [classify] for the answer to a revocation. Terminal still means an invalid token here.

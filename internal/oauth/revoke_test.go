@@ -77,7 +77,7 @@ func TestRevokedIsWhatTheServerHasRevoked(t *testing.T) {
 			if tc.live {
 				hint, reg.Provider.RevocationTakes, reg.Provider.TerminalErrors = HintAccessToken, HintAccessToken, []string{"token_revoked"}
 			}
-			err := tcpClient(t).Revoke(deadlineIn(t, 20*time.Second), reg, model.NewSecret("t"), hint)
+			_, err := tcpClient(t).Revoke(deadlineIn(t, 20*time.Second), reg, model.NewSecret("t"), hint)
 			if tc.code == "" {
 				if err != nil {
 					t.Error(err)
@@ -107,7 +107,7 @@ func TestRevocationHasItsOwnHeader(t *testing.T) {
 			}
 			return &http.Response{StatusCode: 200, Header: http.Header{}, Body: http.NoBody, Request: r}, nil
 		}), Options{})
-		if err := c.Revoke(t.Context(), reg, model.NewSecret("t"), HintAccessToken); err != nil {
+		if _, err := c.Revoke(t.Context(), reg, model.NewSecret("t"), HintAccessToken); err != nil {
 			t.Errorf("%q: %v", auth, err)
 		}
 	}
@@ -120,5 +120,7 @@ func TestRevocationNeedsItsFact(t *testing.T) {
 		t.Errorf("%s was asked", r.URL)
 		return nil, http.ErrServerClosed
 	}), Options{})
-	wantFailure(t, c.Revoke(t.Context(), reg, model.NewSecret("t"), HintAccessToken), model.Terminal, "unknown_fact", false)
+	wantFailure(t, errorOf(c.Revoke(t.Context(), reg, model.NewSecret("t"), HintAccessToken)), model.Terminal, "unknown_fact", false)
 }
+
+func errorOf(_ bool, err error) error { return err }

@@ -257,7 +257,7 @@ func TestRevokedTokensAreInactive(t *testing.T) {
 		in.ExpiresAt.Sub(before) < 55*time.Second || in.ExpiresAt.Sub(before) > 65*time.Second {
 		t.Errorf("got %+v", in)
 	}
-	if err := b.client.Revoke(ctx, b.reg, g.RefreshToken, HintRefreshToken); err != nil {
+	if _, err := b.client.Revoke(ctx, b.reg, g.RefreshToken, HintRefreshToken); err != nil {
 		t.Fatal(err)
 	}
 	if in, err = b.client.Introspect(ctx, b.reg, g.AccessToken); err != nil || in.Active {
@@ -267,7 +267,7 @@ func TestRevokedTokensAreInactive(t *testing.T) {
 		t.Error("the grant lives")
 	}
 	b.reg.Provider.RevocationURL, b.reg.Provider.IntrospectionURL = "", ""
-	wantFailure(t, b.client.Revoke(ctx, b.reg, g.RefreshToken, ""), model.Misconfigured, "bad_revocation_url", false)
+	wantFailure(t, errorOf(b.client.Revoke(ctx, b.reg, g.RefreshToken, "")), model.Misconfigured, "bad_revocation_url", false)
 	_, err = b.client.Introspect(ctx, b.reg, g.AccessToken)
 	wantFailure(t, err, model.Misconfigured, "bad_introspection_url", false)
 }
@@ -280,6 +280,6 @@ func TestIntrospectionThatIsNoneIsUnrecognised(t *testing.T) {
 	}
 	_, err := b.client.Introspect(t.Context(), b.reg, b.grant(t).AccessToken)
 	wantFailure(t, err, model.Unrecognised, "no_introspection", true)
-	err = b.client.Revoke(t.Context(), b.reg, b.grant(t).RefreshToken, "")
+	_, err = b.client.Revoke(t.Context(), b.reg, b.grant(t).RefreshToken, "")
 	wantFailure(t, err, model.Misconfigured, "invalid_client", true)
 }

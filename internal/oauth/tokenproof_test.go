@@ -55,7 +55,7 @@ func TestCallsWithATokenCarryItsProof(t *testing.T) {
 					t.Errorf("API at %q: %s, %v", url, probe.Detail, err)
 				}
 			}
-			if err := c.Revoke(t.Context(), reg, token.Secret, "access_token"); err != nil {
+			if _, err := c.Revoke(t.Context(), reg, token.Secret, "access_token"); err != nil {
 				t.Errorf("revocation: %v", err)
 			}
 			probe, err := c.ProbeAPI(t.Context(), reg, token, server.URL+"/echo", nil)

@@ -70,7 +70,7 @@ func TestClientThatSignsGoesThroughEveryFlow(t *testing.T) {
 			rig.WantClass(t, model.Terminal, func() error { _, err := c.Client.Refresh(t.Context(), reg, next.RefreshToken, nil); return err })
 
 			g = authorised(c, t, reg)
-			if err := c.Client.Revoke(t.Context(), reg, g.RefreshToken, oauth.HintRefreshToken); err != nil {
+			if _, err := c.Client.Revoke(t.Context(), reg, g.RefreshToken, oauth.HintRefreshToken); err != nil {
 				t.Errorf("revocation: %v", err)
 			}
 			rig.WantClass(t, model.Terminal, func() error { _, err := c.Client.Refresh(t.Context(), reg, g.RefreshToken, nil); return err })

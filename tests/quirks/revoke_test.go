@@ -67,7 +67,7 @@ func TestRevocationsAreAskedForAsTheProvidersDocument(t *testing.T) {
 				return &http.Response{StatusCode: 200, Header: http.Header{}, Body: io.NopCloser(strings.NewReader(`{"ok":true,"success":true}`)), Request: r}, err
 			}), oauth.Options{})
 			reg := oauth.Registration{Provider: &p, ClientID: clientID, ClientSecret: model.NewSecret(secret), Facts: map[string]string{"stripe_user_id": "acct_1"}}
-			if err := client.Revoke(t.Context(), reg, model.NewSecret("at"), oauth.HintAccessToken); err != nil || asked != 1 {
+			if _, err := client.Revoke(t.Context(), reg, model.NewSecret("at"), oauth.HintAccessToken); err != nil || asked != 1 {
 				t.Errorf("asked %d times, %v", asked, err)
 			}
 		})
@@ -94,7 +94,7 @@ func TestSlackIsSentTheRefreshTokenToRevoke(t *testing.T) {
 				return replaying{Status: http.StatusOK, Body: body}.RoundTrip(r)
 			}), oauth.Options{})
 			reg := oauth.Registration{Provider: &p, ClientID: clientID, ClientSecret: model.NewSecret(secret)}
-			err := client.Revoke(t.Context(), reg, model.NewSecret("rt"), oauth.HintRefreshToken)
+			_, err := client.Revoke(t.Context(), reg, model.NewSecret("rt"), oauth.HintRefreshToken)
 			if sent != "/api/auth.revoke Bearer rt" || (err == nil) != revoked {
 				t.Errorf("%s, %s: sent %q, got %v", id, body, sent, err)
 			}
@@ -118,7 +118,7 @@ func TestStripeSaysThatAMerchantHasLeft(t *testing.T) {
 		`{"error":"invalid_grant"}`:  false, // a key of the wrong mode
 	} {
 		client := oauth.New(replaying{Status: http.StatusUnauthorized, Body: body}, oauth.Options{})
-		err := client.Revoke(t.Context(), reg, model.NewSecret("at"), oauth.HintAccessToken)
+		_, err := client.Revoke(t.Context(), reg, model.NewSecret("at"), oauth.HintAccessToken)
 		if f, failed := errors.AsType[*model.Failure](err); failed == revoked || failed && f.Class == model.Terminal {
 			t.Errorf("%s: %v", body, err)
 		}

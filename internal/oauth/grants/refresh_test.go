@@ -88,7 +88,7 @@ func TestEachAccountIsRefreshedAtItsOwnEndPoints(t *testing.T) {
 		if _, err := p.Refresh(t.Context(), r); err != nil {
 			t.Error(err)
 		}
-		if err := p.Revoke(t.Context(), r); err != nil {
+		if _, err := p.Revoke(t.Context(), r); err != nil {
 			t.Error(err)
 		}
 	}
@@ -207,7 +207,7 @@ func TestAGrantHasEndedWithItsRefreshToken(t *testing.T) {
 			if tc.without {
 				r.Credential = model.OAuthGrant{AccessToken: model.NewSecret("a")}
 			}
-			if err := p.Revoke(t.Context(), r); (err == nil) != tc.ended {
+			if _, err := p.Revoke(t.Context(), r); (err == nil) != tc.ended {
 				t.Errorf("%v", err)
 			}
 		})
@@ -229,13 +229,13 @@ func TestGrantsOfAClientThatWasDeletedAtItsServerHaveEnded(t *testing.T) {
 			t.Fatal(err)
 		}
 		r.ChangedAt = time.Now()
-		if err := p.Revoke(t.Context(), r); err == nil {
+		if _, err := p.Revoke(t.Context(), r); err == nil {
 			t.Errorf("%q: the client is there, and its refusal is taken for an end", manage)
 		}
 		if err := p.integrations.DeleteIntegration(t.Context(), "files"); err != nil {
 			t.Fatal(err)
 		}
-		if err := p.Revoke(t.Context(), r); (err == nil) != ended {
+		if _, err := p.Revoke(t.Context(), r); (err == nil) != ended {
 			t.Errorf("%q: after the deletion: %v", manage, err)
 		}
 	}

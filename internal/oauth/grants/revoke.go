@@ -15,27 +15,27 @@ import (
 // access tokens of the grant, too (RFC 7009 section 2.1), and then the access token, in
 // case it did not. A server may refuse the latter (section 2.2.1): the grant has ended all
 // the same. A failure has the class [model.Terminal] only if a retry cannot change it.
-func (c *Client) Revoke(ctx context.Context, r model.TokenRequest) error {
+func (c *Client) Revoke(ctx context.Context, r model.TokenRequest) (isAccepted bool, err error) {
 	in, err := c.integrations.IntegrationAt(r.Integration, r.ChangedAt)
 	if errors.Is(err, model.ErrNotFound) {
-		return &model.Failure{Class: model.Terminal, Code: "no_integration", Detail: "the integration was deleted more than a day ago"}
+		return false, &model.Failure{Class: model.Terminal, Code: "no_integration", Detail: "the integration was deleted more than a day ago"}
 	}
 	if err == nil {
-		err = c.revoke(ctx, in, r)
+		isAccepted, err = c.revoke(ctx, in, r)
 	}
 	// A client that was registered for an integration is deleted with it, and its
 	// server ends all grants of such a client (RFC 7592 section 2.3).
 	f, ok := errors.AsType[*model.Failure](err)
 	if ok && f.Code == "invalid_client" && !in.DeletedAt.IsZero() && in.MCP != nil && in.MCP.ManageURL != "" {
-		return nil
+		return false, nil
 	}
-	return err
+	return isAccepted, err
 }
 
-func (c *Client) revoke(ctx context.Context, in *integration.Integration, r model.TokenRequest) error {
+func (c *Client) revoke(ctx context.Context, in *integration.Integration, r model.TokenRequest) (isAccepted bool, err error) {
 	reg, err := c.registrationOf(ctx, in, r.Variables)
 	if err != nil {
-		return err
+		return false, err
 	}
 	reg = aboutTokenOf(reg, r.Credential)
 	reg.Facts = r.Facts
@@ -43,36 +43,44 @@ func (c *Client) revoke(ctx context.Context, in *integration.Integration, r mode
 		reg.Values = login.Values
 	}
 	if reg, err = c.protocol.Complete(ctx, reg); err != nil {
-		return err
+		return false, err
 	}
 	if !revocationrules.CanRevoke(reg.Provider, r.Credential) {
-		return model.ErrNoRevocation
+		return false, model.ErrNoRevocation
 	}
 	refresh, access := model.RefreshTokenOf(r.Credential), model.AccessTokenOf(r.Credential)
-	if err := c.revokeTokens(ctx, reg, refresh, access); err != nil {
-		return err
+	if isAccepted, err = c.revokeTokens(ctx, reg, refresh, access); err != nil {
+		return false, err
 	}
 	if survivesRevocation(reg.Provider, !refresh.IsZero(), !access.IsZero()) {
-		return model.ErrNoRevocation
+		return false, model.ErrNoRevocation
 	}
-	return nil
+	return isAccepted, nil
 }
 
-// revokeTokens revokes the tokens that are not zero. Of two failures, it returns the one that determines the next try.
-func (c *Client) revokeTokens(ctx context.Context, reg oauth.Registration, refresh, access model.Secret) error {
-	revoke := func(token model.Secret, hint string) (f *model.Failure) {
-		if !token.IsZero() {
-			f, _ = errors.AsType[*model.Failure](c.protocol.Revoke(ctx, reg, token, hint))
+// revokeTokens revokes the tokens that are not zero. isAccepted is true if the provider has accepted either of them.
+func (c *Client) revokeTokens(ctx context.Context, reg oauth.Registration, refresh, access model.Secret) (isAccepted bool, err error) {
+	revoke := func(token model.Secret, hint string) *model.Failure {
+		if token.IsZero() {
+			return nil
 		}
+		ok, err := c.protocol.Revoke(ctx, reg, token, hint)
+		isAccepted = isAccepted || ok
+		f, _ := errors.AsType[*model.Failure](err)
 		return f
 	}
 	first := revoke(refresh, oauth.HintRefreshToken)
 	second := revoke(access, oauth.HintAccessToken)
+	hasRevokedGrant := first == nil && !refresh.IsZero() && reg.Provider.RevocationTakes != oauth.HintAccessToken
+	return isAccepted, decisiveFailure(first, second, hasRevokedGrant)
+}
+
+// decisiveFailure returns which failure of the two requests determines the next try, or nil if none is needed.
+func decisiveFailure(first, second *model.Failure, hasRevokedGrant bool) error {
 	switch {
 	case first == nil && second == nil:
 		return nil
 	case first == nil:
-		hasRevokedGrant := !refresh.IsZero() && reg.Provider.RevocationTakes != oauth.HintAccessToken
 		if hasRevokedGrant && (second.Class == model.Terminal || second.Class == model.Unrecognised) {
 			return nil
 		}

@@ -53,6 +53,8 @@ const (
 	takesBearerToken = takesAccessToken + `"revocation_auth": "bearer",`
 )
 
+func errorOf(_ bool, err error) error { return err }
+
 func outcomeOf(err error) string {
 	if err == nil {
 		return revoked
@@ -94,8 +96,29 @@ func TestOnlyARecognisedRefusalOfARevocationIsFinal(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p, r := revoking(t, c.settings, answersByToken{"r": c.refresh, "a": c.access})
-			if err := p.Revoke(t.Context(), r); outcomeOf(err) != c.want {
+			if _, err := p.Revoke(t.Context(), r); outcomeOf(err) != c.want {
 				t.Errorf("%s (%v), want %s", outcomeOf(err), err, c.want)
+			}
+		})
+	}
+}
+
+func TestARevocationOfInvalidTokensIsNotAccepted(t *testing.T) {
+	const invalid = `400 {"error":"invalid_token"}`
+	for name, c := range map[string]struct {
+		settings, refresh, access string
+		want                      bool
+	}{
+		"both succeed":                  {want: true},
+		"the first revokes both":        {access: invalid, want: true},
+		"only the second is valid":      {refresh: invalid, want: true},
+		"both are invalid":              {refresh: invalid, access: invalid},
+		"the only one that it takes is": {settings: `"revocation_takes": "refresh_token",`, refresh: invalid},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p, r := revoking(t, c.settings, answersByToken{"r": c.refresh, "a": c.access})
+			if got, err := p.Revoke(t.Context(), r); got != c.want || err != nil {
+				t.Errorf("got %v and %v, want %v", got, err, c.want)
 			}
 		})
 	}
@@ -116,7 +139,7 @@ func TestAnIntermediaryNeverFinishesARevocation(t *testing.T) {
 	for _, answer := range answers {
 		for _, c := range []struct{ settings, token string }{{"", "r"}, {"", "a"}, {takesBearerToken, "a"}} {
 			p, r := revoking(t, c.settings, answersByToken{c.token: answer})
-			if got := outcomeOf(p.Revoke(t.Context(), r)); got != retried {
+			if got := outcomeOf(errorOf(p.Revoke(t.Context(), r))); got != retried {
 				t.Errorf("%s, for %v: %s", answer, c, got)
 			}
 		}

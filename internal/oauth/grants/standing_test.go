@@ -56,7 +56,7 @@ func TestAccountsThatFetchEachTokenAnewAreAskedForInTheirWay(t *testing.T) {
 		}
 		// Only the token is revoked: what is kept is not the provider's.
 		f.sent = nil
-		if err := p.Revoke(t.Context(), r); err != nil || len(f.sent) != 1 || f.sent[0].Get("token") != "a" {
+		if _, err := p.Revoke(t.Context(), r); err != nil || len(f.sent) != 1 || f.sent[0].Get("token") != "a" {
 			t.Errorf("%s: revoked %v, %v", kind, f.sent, err)
 		}
 		r.Credential = model.Slots{Kind: kind, Renewal: model.NewSecret("not what is kept")}.Unpack()
