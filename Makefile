@@ -158,9 +158,10 @@ soak-packages: ## run the random tests beside the code with many seeds
 soak-ageing: ## let a node grow old in virtual time, and check that its store and its heap level off
 	$(GO) test -v -count 1 -timeout 2h -cpu 1 -run TestStoreAndHeapLevelOff ./tests/ageing -ageing.hours 240
 
-soak-outside: ## test with more outside programs: all pages in a browser, a firewall, MCP clients, Ruby and PHP
+soak-outside: ## test with more outside programs: all pages in a browser, Next.js and Vite, a firewall, MCP clients, Ruby and PHP
 	@scripts/setup soak
 	dir=$$(mktemp -d) && echo "pictures of all pages: $$dir" && GRANTD_PICTURES=$$dir GRANTD_ALL_PICTURES=$$dir $(GO) test -count 1 -timeout 1h -run 'TestPicturesOfTheManual$$' ./tests/pages
+	$(GO) test -v -count 1 -timeout 1h -run 'TestPackedComponentInBundlers$$' ./tests/pages -bundlers
 	FIREWALL_FOR=5m $(GO) test -v -count 1 -timeout 1h -run 'TestFirewallLosesNobody$$' ./tests/grants
 	MCP_ALL_CLIENTS=1 $(GO) test -v -count 1 -timeout 1h -run 'TestAgents(AskToConnect|ReadWhatServersSay)$$' ./tests/mcp
 	$(GO) test -v -count 1 -timeout 1h -run 'TestGeneratedClientsOfOtherLanguages$$' ./tests/sdk -languages.all

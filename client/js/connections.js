@@ -412,8 +412,9 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
     return Object.assign(found, { allow: page.allow ?? [] })
   }
 
+  // #server is the base of the calls' URLs.
   get #server() {
-    return this.getAttribute('server')?.trim().replace(/\/*$/, '/') ?? new URL('.', import.meta.url)
+    return this.getAttribute('server')?.trim().replace(/\/*$/, '/') ?? import.meta.url
   }
 
   async #call(method, path, body) {

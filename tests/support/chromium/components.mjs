@@ -24,10 +24,15 @@ async function bundle(contents, alias) {
   })
   return text
 }
-const react = `import { createRoot } from 'react-dom/client'
-import { Settings } from './react.tsx'
+// React hydrates the page, as in Next.js.
+const react = `import { hydrateRoot } from 'react-dom/client'
+import { renderToString } from 'react-dom/server'
+import { Connections } from './react.tsx'
 const [server, session, changed] = [${config}]
-createRoot(document.querySelector('#here')).render(<Settings server={server} session={session} changed={changed} />)`
+const page = <Connections server={server} session={session} changed={changed} />
+const here = document.querySelector('#here')
+here.innerHTML = renderToString(page)
+hydrateRoot(here, page)`
 const scripts = {
   plain: await bundle(`import { settings } from './plain.ts'; document.querySelector('#here').append(settings(${config}))`),
   react18: await bundle(react, { react: 'react18', 'react-dom': 'react-dom18' }),
