@@ -2,6 +2,7 @@ package connect
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
@@ -16,7 +17,7 @@ func (r *record) againUntil() time.Time { return r.ExpiresAt.Add(FlowTTL) }
 
 // mayStartAgain reports whether the person can start again after a flow that has ended.
 func (r *record) mayStartAgain(f *flow, now time.Time) bool {
-	if !now.Before(r.againUntil()) || r.offeredChoice(f) {
+	if !now.Before(r.againUntil()) || r.offeredChoice(f) || r.isComplete() {
 		return false
 	}
 	switch f.Step {
@@ -26,6 +27,11 @@ func (r *record) mayStartAgain(f *flow, now time.Time) bool {
 		return r.UsedAt.IsZero() || f.Completes
 	}
 	return false
+}
+
+// isComplete reports whether a flow has connected the account with all scopes. What other flows lack no longer counts then.
+func (r *record) isComplete() bool {
+	return slices.ContainsFunc(r.Flows, func(f flow) bool { return f.Step == stepDone && len(f.Missing) == 0 })
 }
 
 // startAgain begins another flow after the one with this secret has ended. It uses the same

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/connect/intake"
@@ -198,5 +199,25 @@ func TestSomeLinksHaveOnlyOneRound(t *testing.T) {
 			v.want(v.answer(""), OutcomeDone, "success", c.prompts)
 			r.wantRefreshTokens(false)
 		})
+	}
+}
+
+// What an earlier flow has lacked keeps the link open only until a later flow has brought it.
+func TestACompletedLinkIsNotOpen(t *testing.T) {
+	for name, c := range map[string]struct {
+		later  []flow
+		isOpen bool
+	}{
+		"no further flow":            {nil, true},
+		"scopes are still missing":   {[]flow{{Step: stepDone, Completes: true, Missing: []string{"write"}}}, true},
+		"a further flow has failed":  {[]flow{{Step: stepDenied, Completes: true}}, true},
+		"a further flow has all":     {[]flow{{Step: stepDone, Completes: true}}, false},
+		"it has all after a failure": {[]flow{{Step: stepFailed, Completes: true}, {Step: stepDone, Completes: true}}, false},
+	} {
+		now := time.Now()
+		r := record{UsedAt: now, ExpiresAt: now.Add(time.Hour), Flows: append([]flow{{Step: stepDone, Missing: []string{"write"}}}, c.later...)}
+		if got := r.mayConnect(now); got != c.isOpen {
+			t.Errorf("%s: open is %v", name, got)
+		}
 	}
 }
