@@ -40,6 +40,7 @@ const TEXTS = {
   otherAccount: 'That was a different account|Das war ein anderes Konto|Esa era otra cuenta|Il s’agissait d’un autre compte|Era un altro account|別のアカウントでした|Dat was een ander account|To było inne konto|Essa era outra conta|Det var ett annat konto',
   signedInAs: 'You signed in as {name}.|Sie haben sich als {name} angemeldet.|Ha iniciado sesión como {name}.|Vous avez utilisé le compte {name}.|Hai effettuato l’accesso come {name}.|{name} としてログインしました。|U hebt zich aangemeld als {name}.|Zalogowano jako {name}.|Iniciou sessão como {name}.|Du loggade in som {name}.',
   signInAs: 'Sign in as {name}.|Melden Sie sich als {name} an.|Inicie sesión como {name}.|Connectez-vous en tant que {name}.|Accedi come {name}.|{name} としてログインしてください。|Meld u aan als {name}.|Zaloguj się jako {name}.|Inicie sessão como {name}.|Logga in som {name}.',
+  takingOver: 'To change the person, ask support.|Für einen Wechsel der Person fragen Sie den Support.|Para cambiar de persona, pida soporte.|Pour changer de personne, demandez à l’assistance.|Per cambiare persona, chiedi all’assistenza.|担当者の変更はサポートへご連絡ください。|Vraag support om van persoon te wisselen.|Aby zmienić osobę, zapytaj pomoc techniczną.|Para mudar de pessoa, peça ao suporte.|Be supporten om att byta person.',
   tryAgain: 'Try again|Erneut versuchen|Intentar de nuevo|Réessayer|Riprova|もう一度試す|Opnieuw proberen|Spróbuj ponownie|Tentar de novo|Försök igen',
   denied: 'Access was denied.|Der Zugriff wurde abgelehnt.|Se ha denegado el acceso.|L’accès a été refusé.|L’accesso è stato negato.|アクセスが拒否されました。|De toegang is geweigerd.|Odmówiono dostępu.|O acesso foi recusado.|Åtkomst nekades.',
   approvalRequired: 'An administrator must approve this.|Ein Administrator muss zustimmen.|Un administrador debe aprobarlo.|Un administrateur doit donner son approbation.|Serve l’approvazione di un amministratore.|管理者の承認が必要です。|Een beheerder moet dit goedkeuren.|Potrzebna jest zgoda administratora.|É necessária a aprovação de um administrador.|En administratör måste godkänna detta.',
@@ -571,7 +572,7 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
     const names = namesOf(c).filter((name) => name !== holderOf(c) || c.entered) // The advice has the holder.
     this.#conclude('notYet', names, ...this.#signInAs(c))
     const signedInAs = refused && make('div', {}, ...this.#phrase('signedInAs', [shorten(refused)]))
-    const content = [make('div', {}, ...isolated(names)), signedInAs, ...this.#signInAs(c)]
+    const content = [make('div', {}, ...isolated(names)), signedInAs, ...this.#signInAs(c), make('div', {}, this.#text('takingOver'))]
     this.#offer('otherAccount', content, [['tryAgain', { account: c.account, choose_account: true }]])
   }
 

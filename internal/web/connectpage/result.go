@@ -138,6 +138,9 @@ func Result(r connect.Result, accept string) (Page, error) {
 		p.Title, p.Text = missing[0], missing[1:2]
 		p.Scopes, p.Small = t.scopeList(r.Missing), missing[2]
 	}
+	if r.Outcome == connect.OutcomeOtherIdentity {
+		p.Small = t.word("taking_over")
+	}
 	if r.Approval != nil {
 		t.offerApproval(&p, r, words)
 	}

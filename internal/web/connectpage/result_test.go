@@ -31,3 +31,18 @@ func TestAResultSaysOnlyWhatIsKnown(t *testing.T) {
 		}
 	}
 }
+
+func TestARefusedPersonLearnsWhomToAsk(t *testing.T) {
+	all, err := load()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, texts := range all.all {
+		for _, r := range []connect.Result{{}, {Entered: true}, {Installed: true}, {Again: "state", Who: connect.Who{Person: "p•••@example.com"}}} {
+			r.Outcome = connect.OutcomeOtherIdentity
+			if p, err := PopupResult(r, texts.language); err != nil || p.Small != texts.word("taking_over") {
+				t.Errorf("%s, %+v: %q, %v", texts.language, r, p.Small, err)
+			}
+		}
+	}
+}
