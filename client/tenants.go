@@ -37,3 +37,8 @@ func (c *Client) Tenant(ctx context.Context, id string) (wire.Tenant, error) {
 func (c *Client) PutTenant(ctx context.Context, id string, n wire.NewTenant) (wire.Tenant, error) {
 	return call[wire.Tenant](ctx, c, "PUT", "/v1/tenants/"+url.PathEscape(id), nil, n)
 }
+
+// ConnectAttempts returns a tenant's recent attempts to connect. The tenant needs no account yet.
+func (c *Client) ConnectAttempts(ctx context.Context, tenant string) (wire.ConnectAttemptList, error) {
+	return call[wire.ConnectAttemptList](ctx, c, "GET", "/v1/tenants/"+url.PathEscape(tenant)+"/connect-attempts", nil, nil)
+}

@@ -103,7 +103,7 @@ func (r *record) endingOf(a *model.AccountView, err error) ending {
 	case errors.Is(err, model.ErrOtherIdentity):
 		return ending{outcome: OutcomeOtherIdentity}
 	case errors.Is(err, model.ErrProviderUnavailable):
-		return ending{outcome: OutcomeUnidentified}
+		return ending{outcome: OutcomeUnidentified, cause: err}
 	case errors.Is(err, model.ErrExists) && r.Held == nil:
 		return ending{outcome: OutcomeChanged}
 	case errors.Is(err, ErrEnded):
@@ -111,5 +111,5 @@ func (r *record) endingOf(a *model.AccountView, err error) ending {
 	case errors.Is(err, ErrUsed):
 		return ending{outcome: OutcomeUsed}
 	}
-	return ending{outcome: OutcomeNotStored}
+	return ending{outcome: OutcomeNotStored, cause: err}
 }

@@ -1,6 +1,9 @@
 package connect
 
-import "github.com/grantd/grantd/internal/integration"
+import (
+	"github.com/grantd/grantd/internal/integration"
+	"github.com/grantd/grantd/internal/model"
+)
 
 // Appearance is what all pages of a link have in common.
 type Appearance struct {
@@ -10,7 +13,11 @@ type Appearance struct {
 	// Integration is nil if the link is unknown.
 	Integration *integration.Integration
 	Tenant      string
-	InPopup     bool // see [NewLink.InPopup]
+	// ID, Account and IntegrationID name the link in the log.
+	ID            string
+	Account       model.Ref
+	IntegrationID string
+	InPopup       bool // see [NewLink.InPopup]
 }
 
 // Appearance returns the appearance for a link, its approval link or the state of one of its flows, also if the link
@@ -25,5 +32,8 @@ func (c *Connect) Appearance(linkOrState string) Appearance {
 		return Appearance{}
 	}
 	in, _ := c.integration(r.Integration)
-	return Appearance{Language: r.Language, Product: in.DisplayName, Branding: in.Branding, Integration: in.Integration, Tenant: r.Tenant, InPopup: r.InPopup}
+	return Appearance{
+		Language: r.Language, Product: in.DisplayName, Branding: in.Branding, Integration: in.Integration, Tenant: r.Tenant, InPopup: r.InPopup,
+		ID: idPrefix + name, Account: r.ref(), IntegrationID: r.Integration,
+	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/subtle"
 	"errors"
+	"fmt"
 	"net/url"
 	"time"
 
@@ -221,7 +222,7 @@ func (c *Connect) finishApproval(ctx context.Context, params url.Values) (Result
 	case errors.Is(err, ErrApprovalEnded), errors.Is(err, ErrNoLink):
 		out.Outcome = OutcomeApprovalEnded
 	case err != nil:
-		c.log.Error("a reported approval could not be stored", "account", r.ref().String(), "err", err)
+		out.Cause = fmt.Errorf("the reported approval could not be stored: %w", err)
 		out.Outcome = OutcomeTryAgain
 	case isClaimed:
 		out.Outcome = OutcomeApprovalReported

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"net/url"
 	"slices"
 	"strings"
@@ -53,6 +54,8 @@ type Result struct {
 	// Reason is an error code of the provider or of grantd, with letters, digits and . _ -
 	// only.
 	Reason string
+	// Cause is what else is known about a failure. It is for the log, and not for the person.
+	Cause error
 	// ReturnURL is where to send the person, with the outcome or the code of a held grant in its
 	// query; empty: the person gets a page.
 	ReturnURL         string
@@ -89,6 +92,11 @@ func (o Outcome) status() string {
 	default:
 		return "error"
 	}
+}
+
+// IsFailure reports whether the person has not got what they came for, and nothing is under way.
+func (o Outcome) IsFailure() bool {
+	return !slices.Contains([]Outcome{OutcomeDone, OutcomePending, OutcomeChoose, OutcomeApprovalReported}, o)
 }
 
 // saidByProvider reports whether the provider itself answered with an error. If the person
@@ -132,6 +140,7 @@ func (c *Connect) Finish(ctx context.Context, integration string, params url.Val
 		write, events, err := v.judge(r)
 		if len(events) > 0 {
 			c.offerApproval(name, r, &v, &events[0])
+			r.noteFailure(Failure{At: events[0].At, Reason: events[0].Reason, Message: v.errorDescription()})
 		}
 		return write, events, err
 	})
@@ -139,13 +148,9 @@ func (c *Connect) Finish(ctx context.Context, integration string, params url.Val
 		return Result{Outcome: OutcomeUnknown}
 	}
 	if err != nil {
-		c.log.Error("callback could not be judged", "err", err)
-		return Result{Outcome: OutcomeTryAgain}
+		return Result{Outcome: OutcomeTryAgain, Cause: fmt.Errorf("the callback could not be recorded: %w", err)}
 	}
-	if v.outcome == OutcomeIssuer && !v.misdirected && v.flow.Judge == v.id {
-		named := params.Get("iss")
-		c.log.Warn("an answer was refused because it names another issuer; if that is the provider's own, set it as the integration's issuer", "integration", r.Integration, "issuer", named[:min(len(named), 256)])
-	}
+	v.cause = v.causeOfRefusal()
 	switch v.outcome {
 	case outcomeTake:
 	case outcomeConsent:
@@ -389,7 +394,7 @@ func clean(code string) string {
 
 // result returns what the person sees. Only the flow's own browser gets a return URL.
 func (v *verdict) result(r *record) Result {
-	out := Result{Outcome: v.outcome, Reason: v.reason}
+	out := Result{Outcome: v.outcome, Reason: v.reason, Cause: v.cause}
 	if !v.trusted {
 		return out
 	}

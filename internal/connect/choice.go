@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"net/url"
 	"time"
 
@@ -92,7 +93,7 @@ func (c *Connect) followChoice(ctx context.Context, name string, r *record, v *v
 	case h.Step == stepChoosing:
 		in, err := c.openHeld(ctx, name, r)
 		if err != nil {
-			c.log.Error("the organisations of a held grant could not be read", "account", r.ref().String(), "err", err)
+			v.cause = fmt.Errorf("the organisations of the held grant could not be read: %w", err)
 			v.outcome = OutcomeTryAgain
 			return nil
 		}

@@ -3,6 +3,7 @@ package connect
 import (
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog/consentrules"
@@ -45,7 +46,7 @@ func (c *Connect) complete(ctx context.Context, name string, r *record, v *verdi
 		return r
 	}
 	if after, _, err = c.load(name); err != nil { // It is not known whether the grant waits for a choice.
-		v.outcome = OutcomeTryAgain
+		v.outcome, v.cause = OutcomeTryAgain, err
 		return r
 	}
 	return after
@@ -58,12 +59,11 @@ func (c *Connect) exchange(ctx context.Context, name string, r *record, v *verdi
 	}
 	verifier, err := c.sealer.Open(ctx, v.flow.label(r.Tenant, name), v.flow.Verifier)
 	if err != nil {
-		c.log.Error("PKCE verifier does not open", "account", r.ref().String(), "err", err)
-		return ending{outcome: OutcomeNotStored, reason: "not_opened"}
+		return ending{outcome: OutcomeNotStored, reason: "not_opened", cause: fmt.Errorf("the PKCE verifier does not open: %w", err)}
 	}
 	told, facts, err := consentrules.FromCallback(&v.integration.Entry, v.params.Get)
 	if err != nil {
-		return ending{outcome: OutcomeVariables}
+		return ending{outcome: OutcomeVariables, cause: err}
 	}
 	v.flow.Variables = hosts.AfterCallback(&v.integration.Entry, v.flow.Variables, told)
 	request := v.answered(authorization(r, &v.flow, joinState(v.secret, name), nonceOf(v.secret, v.browser), verifier))
@@ -77,8 +77,7 @@ func (c *Connect) exchange(ctx context.Context, name string, r *record, v *verdi
 	asking, cancel := context.WithTimeout(ctx, exchangeTime)
 	defer cancel()
 	if request.Known, err = c.known(asking, r); err != nil {
-		c.log.Error("the profile of the account that is reconnected could not be read", "account", r.ref().String(), "err", err)
-		return ending{outcome: OutcomeNotStored}
+		return ending{outcome: OutcomeNotStored, cause: fmt.Errorf("the account's profile could not be read: %w", err)}
 	}
 	sentAt := time.Now()
 	answer, err := c.provider.Exchange(asking, model.AuthorizationResponse{
@@ -88,17 +87,17 @@ func (c *Connect) exchange(ctx context.Context, name string, r *record, v *verdi
 		Repeated:             consentrules.RepeatedInExchange(&v.integration.Entry, v.params.Get),
 	})
 	if err != nil {
-		c.log.Warn("authorization code could not be exchanged", "account", r.ref().String(), "integration", r.Integration, "err", err)
+		cause := fmt.Errorf("the authorization code could not be exchanged: %w", err)
 		c.noteFailedExchange(ctx, r, v, err)
 		f, ok := errors.AsType[*model.Failure](err)
 		switch {
 		case !ok:
-			return ending{outcome: OutcomeExchange}
+			return ending{outcome: OutcomeExchange, cause: cause}
 		case f.Code == model.CodeBadIDToken, f.Code == model.CodeOtherInstallation:
-			return ending{outcome: OutcomeNotAccepted, reason: f.Code}
+			return ending{outcome: OutcomeNotAccepted, reason: f.Code, cause: cause}
 		}
 		v.providerMessage = f.Message
-		return ending{outcome: OutcomeExchange, reason: clean(f.Code)}
+		return ending{outcome: OutcomeExchange, reason: clean(f.Code), cause: cause}
 	}
 	grant := intake.NewGrant(answer, r.into(v.flow.Variables), sentAt)
 	grant.Facts = model.MergeFacts(model.MergeFacts(nil, facts), grant.Facts)

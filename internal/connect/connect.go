@@ -108,7 +108,7 @@ func New(c Config) *Connect {
 		intake: c.Intake, installs: c.Installs, require: c.Require,
 		links: records.Table[record]{KV: c.KV, Prefix: prefix, NotFound: ErrNoLink, Clock: clock.New(), Index: index.New(c.KV, prefix, entryOf)},
 	}
-	made.links.BeforeRemoval = made.abandonHeld
+	made.links.BeforeRemoval = made.retire
 	return made
 }
 

@@ -1,6 +1,7 @@
 package connect
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -60,6 +61,8 @@ type Refusal struct {
 	Missing []Scope
 	// ProviderMessage is the provider's own explanation, see [model.Failure]. It is empty if there is none.
 	ProviderMessage string
+	// Cause is as in [Result]. It is set if the person can do nothing about it.
+	Cause error
 }
 
 // Further codes of a [Refusal].
@@ -176,7 +179,7 @@ func (c *Connect) Enter(ctx context.Context, link string, f Form) (Result, error
 			refusal = c.refused(ctx, name, r, in, err)
 			refusal.Names = suspects(in, refusal.Code, &what)
 			if names := withoutHTTPS(in, f, err); refusal.Code == RefusalAway && names != nil {
-				refusal = &Refusal{Code: RefusalHTTPS, Names: names}
+				refusal = &Refusal{Code: RefusalHTTPS, Names: names, Cause: err}
 			}
 		}
 		return Result{}, refusal
@@ -205,11 +208,13 @@ func (c *Connect) Enter(ctx context.Context, link string, f Form) (Result, error
 
 // notAccepted is the result if the account has not taken values that work. The link stays usable.
 func (c *Connect) notAccepted(ctx context.Context, name string, r *record, in linkIntegration, end ending) Result {
-	result := Result{Outcome: end.outcome, Entered: true, Product: in.DisplayName, Provider: in.ProviderName, Branding: in.Branding, Logo: ProviderLogo(in.Integration)}
+	result := Result{Outcome: end.outcome, Cause: end.cause, Entered: true, Product: in.DisplayName, Provider: in.ProviderName, Branding: in.Branding, Logo: ProviderLogo(in.Integration)}
 	result.Who = c.who(ctx, r, end)
 	if slices.Contains([]Outcome{OutcomeOtherIdentity, OutcomeDuplicate, OutcomeChanged, OutcomeEnded}, end.outcome) {
 		c.countRefusal(ctx, name, r.event(model.EventLinkFailed, string(end.outcome)), end)
 		result.ReturnURL = back(r.ReturnURL, r.refOr(end.duplicate), end.outcome.status(), string(end.outcome))
+	} else {
+		c.noteWithoutEvent(ctx, name, cmp.Or(end.reason, string(end.outcome)))
 	}
 	return result
 }
@@ -374,11 +379,11 @@ func (c *Connect) refused(ctx context.Context, name string, r *record, in linkIn
 		code, reason = RefusalMisconfigured, RefusalMisconfigured
 	}
 	c.noteRefusal(ctx, name, r, reason, message)
-	if code == RefusalAway || code == model.CodeNoToken { // The person can do nothing about the cause, which may be a setting of the operator.
-		c.log.Warn("entered values could not be verified", "account", r.ref().String(), "integration", r.Integration, "err", why)
-	}
-	if code == RefusalAway || code == RefusalMisconfigured {
-		return &Refusal{Code: code}
+	switch code {
+	case RefusalAway, RefusalMisconfigured:
+		return &Refusal{Code: code, Cause: why}
+	case model.CodeNoToken:
+		return &Refusal{Code: code, ProviderMessage: message, Cause: why}
 	}
 	return &Refusal{Code: code, ProviderMessage: message}
 }

@@ -383,7 +383,7 @@ func TestAbandonedLinksAreSwept(t *testing.T) {
 		}
 		leads.Store(false)
 		time.Sleep(48 * time.Hour)
-		if r.count() != 1 {
+		if r.count() != 1+min(n/100, maxAttempts) { // Links with a flow have left summaries.
 			t.Error("a node that does not lead swept")
 		}
 		cancel()

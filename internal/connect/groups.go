@@ -15,6 +15,7 @@ const (
 	groupHolding   = "holding"   // links that hold a grant
 	groupApprovals = "approvals" // links with an approval link
 	groupDevices   = "devices"   // device authorizations that wait for their person
+	groupSummaries = "summaries" // summaries of links that are gone
 )
 
 // ofTenant names the part of one of those groups that belongs to a tenant.
@@ -35,6 +36,9 @@ func entryOf(name string, value []byte) index.Entry {
 		return e // It takes its places until it is swept.
 	}
 	e.Groups = []string{index.Tenant(r.Tenant), groupOfAccount(r.ref())}
+	if r.Summary != nil { // It has limits of its own, and takes no place.
+		return index.Entry{Groups: []string{index.Tenant(r.Tenant), groupSummaries, ofTenant(groupSummaries, r.Tenant)}}
+	}
 	if r.holdsGrant() {
 		e.Groups = append(append(e.Groups, groupHolding), r.waiting(name).Groups()...)
 	}

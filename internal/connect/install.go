@@ -2,6 +2,7 @@ package connect
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -82,7 +83,7 @@ func (c *Connect) askConsent(ctx context.Context, name string, r *record, v *ver
 			return Result{Outcome: OutcomePending, ReturnURL: started.URL}
 		}
 	}
-	c.log.Error("a person who has installed the app could not be sent on", "account", r.ref().String(), "err", err)
+	v.cause = fmt.Errorf("the person who has installed the app could not be sent on: %w", err)
 	v.outcome = OutcomeTryAgain
 	return v.result(r)
 }

@@ -87,6 +87,10 @@ type record struct {
 	Flows        []flow `json:"flows,omitempty"`
 	// Device is set for device authorizations, which have no flows.
 	Device *device `json:"device,omitempty"`
+	// Failures are the newest ones, the oldest first.
+	Failures []Failure `json:"failures,omitempty"`
+	// Summary is set once the link itself is gone; see summary.go.
+	Summary *Progress `json:"summary,omitempty"`
 }
 
 func (r *record) ref() model.Ref { return model.Ref{Tenant: r.Tenant, ID: r.Account} }
@@ -160,6 +164,7 @@ type ending struct {
 	missing    []string     // scopes
 	withheld   bool         // see [flow.Withheld]
 	signedInAs model.Sealed // see [flow.SignedInAs]
+	cause      error        // see [Result]
 }
 
 // end records how a flow has ended after its code was taken.
@@ -190,11 +195,28 @@ func (r *record) find(secret string) *flow {
 }
 
 // load reads a record. It returns ErrNoLink if there is none.
-func (c *Connect) load(name string) (*record, uint64, error) { return c.links.Load(name) }
+func (c *Connect) load(name string) (*record, uint64, error) {
+	r, rev, err := c.links.Load(name)
+	if err == nil && r.Summary != nil {
+		return nil, 0, ErrNoLink
+	}
+	return r, rev, err
+}
 
-// change is [records.Table.Change] that also adds the events to the history of the link's account.
+// change is [records.Table.Change] that also adds the events to the link's failures, and to the history of its account.
 func (c *Connect) change(ctx context.Context, name string, fn func(*record) (write bool, events []model.Event, err error)) (*record, error) {
-	r, written, err := c.links.Change(ctx, name, fn)
+	r, written, err := c.links.Change(ctx, name, func(r *record) (bool, []model.Event, error) {
+		if r.Summary != nil {
+			return false, nil, ErrNoLink
+		}
+		write, events, err := fn(r)
+		for _, e := range events {
+			if e.Type != model.EventLinkApprovalReported {
+				r.noteFailure(Failure{At: e.At, Reason: e.Reason, Message: e.ProviderMessage})
+			}
+		}
+		return write, events, err
+	})
 	if err == nil {
 		c.addHistory(ctx, written)
 	}

@@ -3,6 +3,7 @@ package connect
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -101,7 +102,7 @@ func (c *Connect) nextRound(ctx context.Context, name string, r *record, v *verd
 	if err == nil {
 		return Result{Outcome: OutcomePending, ReturnURL: started.URL}
 	}
-	c.log.Error("a person could not be sent to the provider again for a refresh token", "account", r.ref().String(), "err", err)
+	v.cause = fmt.Errorf("the person could not be sent to the provider again for a refresh token: %w", err)
 	if v.outcome != OutcomeDone {
 		v.outcome = OutcomeNotStored
 	}

@@ -144,9 +144,13 @@ func (c *Connect) open(ctx context.Context, link string) (*record, linkIntegrati
 	}
 	in, ok := c.integration(r.Integration)
 	if !ok {
+		c.noteWithoutEvent(ctx, name, "no_integration")
 		return nil, linkIntegration{}, &model.Unavailable{Err: model.ErrMisconfigured, Reason: "integration " + r.Integration + " does not exist"}
 	}
-	return r, in, in.Pause.Err()
+	if err = in.Pause.Err(); err != nil {
+		c.noteWithoutEvent(ctx, name, "integration_paused")
+	}
+	return r, in, err
 }
 
 const reasonExpired = "link_expired"

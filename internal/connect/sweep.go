@@ -15,7 +15,8 @@ var errFull = errors.New("batch is full")
 // Sweep drops the grants that were not confirmed in time, and removes links that are no longer needed, as long as
 // leads reports that this node has to. It returns when ctx ends.
 func (c *Connect) Sweep(ctx context.Context, leads func() bool) {
-	c.links.Sweep(ctx, leads, c.settleOverdue, func(err error) {
+	settle := func(ctx context.Context) error { return errors.Join(c.settleOverdue(ctx), c.makeRoomForSummaries(ctx)) }
+	c.links.Sweep(ctx, leads, settle, func(err error) {
 		c.log.Warn("expired links could not be removed; they are tried again", "err", err)
 	})
 }

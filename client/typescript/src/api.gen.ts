@@ -1074,6 +1074,42 @@ export type ConfirmedLink = {
   return_url?: string
 }
 
+/** Says what has happened with a link or a device authorization. */
+export type ConnectAttempt = {
+  /** The id of the link. */
+  link: string
+  /** The account that the link was made for, as `tenant/id`. It may not exist. */
+  account: string
+  /** The user of the account. */
+  user?: string
+  /** The id of the integration. */
+  integration: string
+  /** How far the newest attempt with the link has got. */
+  stage: ("created" | "opened" | "entered" | "device_code" | "at_provider" | "returned" | "choosing" | "confirming" | "connected")
+  /** When the last step was taken. */
+  at: string
+  /** The link's last five failures, the newest first. A failure that repeats is listed once. */
+  failures: Array<ConnectFailure>
+  /** Why a link that has connected no account no longer works: `link_expired`, `link_used`, `link_cancelled`, `key_ended` or `account_revoked`. */
+  ended?: string
+}
+
+/** Has a tenant's recent attempts to connect. */
+export type ConnectAttemptList = {
+  /** The attempts, the newest first. */
+  attempts: Array<ConnectAttempt>
+}
+
+/** Says why an attempt has connected no account. */
+export type ConnectFailure = {
+  /** When it has last happened. */
+  at: string
+  /** An error code of the provider or of grantd, as in the events of links. */
+  reason: string
+  /** The provider's explanation. It is untrusted text, which may have passed through the person's browser. */
+  provider_message?: string
+}
+
 /** An integration that the customer can connect. */
 export type Connectable = {
   /** The integration's id. */

@@ -35,14 +35,14 @@ func (rc *Receiver) takeCode(ctx context.Context, a *arrival) Result {
 		return rc.report(ctx, a, id, r)
 	}
 	if !errors.Is(err, connect.ErrNoInstall) {
-		return rc.unavailable(a, "an install could not be read", err)
+		return unavailable("an install could not be read", err)
 	}
 	if !rc.limits.admitsCode(a.in.ID, a.Caller) {
 		return Result{Outcome: OutcomeLimited}
 	}
 	hasPlace, err := rc.limits.takePlace(places{integration: a.in.ID}, rc.cfg.MaxUnclaimed, rc.store.countUnclaimed)
 	if err != nil {
-		return rc.unavailable(a, "the unclaimed installs could not be counted", err)
+		return unavailable("the unclaimed installs could not be counted", err)
 	}
 	if !hasPlace {
 		return Result{Outcome: OutcomeLimited, Reason: "too_many_unclaimed"}
@@ -51,14 +51,13 @@ func (rc *Receiver) takeCode(ctx context.Context, a *arrival) Result {
 	defer cancel()
 	attempt := rand.Text()
 	if r, err = rc.recordCode(ctx, a, id, attempt); err != nil {
-		return rc.unavailable(a, "the code of an install could not be recorded", err)
+		return unavailable("the code of an install could not be recorded", err)
 	}
 	if r.Attempt == attempt {
 		release := rc.cfg.Intake.AwaitTurn(ctx, a.in, a.variables)
 		defer release()
 		if r, err = rc.exchange(ctx, a, id); err != nil {
-			rc.cfg.Logger.Error("the outcome of an install could not be stored", "integration", a.in.ID, "err", err)
-			return Result{Outcome: OutcomeFailed, Reason: "not_stored"}
+			return Result{Outcome: OutcomeFailed, Reason: "not_stored", Cause: err}
 		}
 	}
 	return rc.report(ctx, a, id, r)
@@ -206,7 +205,7 @@ func (rc *Receiver) report(ctx context.Context, a *arrival, id string, r *record
 func (rc *Receiver) toApplication(a *arrival, id string) Result {
 	page, err := url.Parse(a.in.InstallReturnURL)
 	if err != nil {
-		return rc.unavailable(a, "install_return_url is not a URL", err)
+		return unavailable("install_return_url is not a URL", err)
 	}
 	location := withParams(*page, url.Values{"install": {id}, "integration": {a.in.ID}})
 	return Result{Outcome: OutcomeRedirect, Cookie: model.NewSecret(a.Cookie), Location: location}

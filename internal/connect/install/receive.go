@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
+	"fmt"
 	"log/slog"
 	"maps"
 	"net/url"
@@ -109,6 +110,8 @@ type Result struct {
 	Outcome Outcome
 	// Reason is an error code of the provider or of grantd.
 	Reason string
+	// Cause is what else is known about a failure. It is for the log, and not for the person.
+	Cause error
 	// Location is where OutcomeRedirect and OutcomeFramed lead.
 	Location string
 	// Cookie is the value to which the browser's cookie is set, unless it is empty.
@@ -233,9 +236,8 @@ func (rc *Receiver) whyUnavailable(in *integration.Integration) string {
 	return ""
 }
 
-func (rc *Receiver) unavailable(a *arrival, what string, err error) Result {
-	rc.cfg.Logger.Error(what, "integration", a.in.ID, "err", err)
-	return Result{Outcome: OutcomeUnavailable}
+func unavailable(what string, err error) Result {
+	return Result{Outcome: OutcomeUnavailable, Cause: fmt.Errorf("%s: %w", what, err)}
 }
 
 // verify refuses a query that repeats a parameter, or lacks the provider's signature. It returns the zero Result otherwise.
@@ -250,7 +252,7 @@ func (rc *Receiver) verify(ctx context.Context, a *arrival) Result {
 	}
 	secrets, err := rc.cfg.ClientSecrets(ctx, a.in)
 	if err != nil {
-		return rc.unavailable(a, "the signature of an install could not be verified", err)
+		return unavailable("the signature of an install could not be verified", err)
 	}
 	now := time.Now()
 	reason := checkSignature(a.Query, secrets, now)
@@ -370,7 +372,7 @@ func (rc *Receiver) start(ctx context.Context, a *arrival) Result {
 	request.State = encoded
 	var err error
 	if result.Location, _, err = rc.cfg.Provider.Authorize(ctx, request); err != nil {
-		return rc.unavailable(a, "an install could not start", err)
+		return unavailable("an install could not start", err)
 	}
 	return result
 }

@@ -63,7 +63,11 @@ func (t *Table[R]) HasPassed(at, now time.Time) bool { return !now.Before(at) &&
 
 var errFull = errors.New("the batch is full")
 
-// RemoveExpired removes one batch of the records that have expired or cannot be decoded, and returns how many.
+// ErrKept means that BeforeRemoval has replaced a record by one that has not expired.
+var ErrKept = errors.New("the record was replaced")
+
+// RemoveExpired removes one batch of the records that have expired or cannot be decoded, and returns how many it has
+// removed or replaced.
 func (t *Table[R]) RemoveExpired(ctx context.Context, now time.Time) (int, error) {
 	expired := map[string]uint64{}
 	err := t.KV.Scan(t.Prefix, func(key string, value []byte, rev uint64) error {
@@ -81,9 +85,9 @@ func (t *Table[R]) RemoveExpired(ctx context.Context, now time.Time) (int, error
 	if err != nil && !errors.Is(err, errFull) {
 		return 0, err
 	}
-	notPrepared := t.prepareRemoval(ctx, expired)
+	replaced, notPrepared := t.prepareRemoval(ctx, expired)
 	if len(expired) == 0 {
-		return 0, notPrepared
+		return replaced, notPrepared
 	}
 	ctx, cancel := context.WithTimeout(ctx, removeTimeout)
 	defer cancel()
@@ -93,13 +97,13 @@ func (t *Table[R]) RemoveExpired(ctx context.Context, now time.Time) (int, error
 	case err != nil:
 		return 0, err
 	}
-	return len(expired), notPrepared
+	return len(expired) + replaced, notPrepared
 }
 
-// prepareRemoval calls BeforeRemoval, and takes the records for which it fails out of expired.
-func (t *Table[R]) prepareRemoval(ctx context.Context, expired map[string]uint64) (failed error) {
+// prepareRemoval calls BeforeRemoval, and takes the records that stay out of expired.
+func (t *Table[R]) prepareRemoval(ctx context.Context, expired map[string]uint64) (replaced int, failed error) {
 	if t.BeforeRemoval == nil {
-		return nil
+		return 0, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, settleTimeout)
 	defer cancel()
@@ -109,10 +113,14 @@ func (t *Table[R]) prepareRemoval(ctx context.Context, expired map[string]uint64
 		if err == nil && rev == expiredRev {
 			err = prepare(key, value, rev)
 		}
-		if err != nil && !errors.Is(err, model.ErrNotFound) {
+		switch {
+		case errors.Is(err, ErrKept):
+			delete(expired, key)
+			replaced++
+		case err != nil && !errors.Is(err, model.ErrNotFound):
 			delete(expired, key)
 			failed = err
 		}
 	}
-	return failed
+	return replaced, failed
 }

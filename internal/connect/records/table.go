@@ -38,7 +38,8 @@ type Table[R any] struct {
 	Clock *clock.Watch
 	// Index has the groups of the records.
 	Index *index.Index
-	// BeforeRemoval is called for each expired record, which stays if the call fails. It may be nil.
+	// BeforeRemoval is called for each expired record, which stays if the call fails or returns [ErrKept]. It
+	// may be nil.
 	BeforeRemoval func(ctx context.Context, name string, r *R) error
 }
 

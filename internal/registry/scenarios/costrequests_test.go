@@ -94,6 +94,7 @@ var linkRequests = []request{
 	{as: operator, line: "GET /v1/links?tenant=$tenant"},
 	{as: operator, line: "GET /v1/links?account=$tenant/crm"},
 	{as: tenantAdmin, line: "GET /v1/links/$id"},
+	{as: operator, line: "GET /v1/tenants/$tenant/connect-attempts"},
 	{as: tenantAdmin, line: "DELETE /v1/links/$id"},
 	{as: browser, line: "GET /connect/approval/$link", status: http.StatusNotFound},
 	{as: browser, line: "POST /connect/approval/$link", status: http.StatusNotFound},

@@ -28,6 +28,10 @@ func (l *Limit) Warn(msg string, args ...any) { l.Log(l.out, slog.LevelWarn, msg
 
 // Log logs a line to another logger.
 func (l *Limit) Log(out *slog.Logger, level slog.Level, msg string, args ...any) {
+	l.log(context.Background(), out, level, msg, args...)
+}
+
+func (l *Limit) log(ctx context.Context, out *slog.Logger, level slog.Level, msg string, args ...any) {
 	if !l.Allow() {
 		l.missed.Add(1)
 		return
@@ -35,5 +39,5 @@ func (l *Limit) Log(out *slog.Logger, level slog.Level, msg string, args ...any)
 	if n := l.missed.Swap(0); n > 0 {
 		args = append(args, "left_out_before", n)
 	}
-	out.Log(context.Background(), level, msg, args...)
+	out.Log(ctx, level, msg, args...)
 }

@@ -52,6 +52,14 @@ var diagnoses = []diagnosis{
 	{reasons: "not_confirmed", text: "Your application did not confirm the connection in time."},
 	{reasons: "wrong_browser", text: "The person came back from the provider in another browser, or their browser blocks cookies."},
 	{reasons: "flow_expired expired_token", text: "The person did not finish at the provider in time."},
+	{reasons: "link_expired", text: "The link was opened after it had expired."},
+	{reasons: "link_ended", text: "The link was followed after it had been cancelled."},
+	{reasons: "account_changed", text: "The account's user or integration has changed since the link was made."},
+	{reasons: "integration_paused", text: "An operator had paused the integration."},
+	{reasons: "no_integration", text: "The integration had been deleted."},
+	{reasons: "identity_unavailable", text: "The provider did not say who the person is, or which organisations they can choose."},
+	{reasons: "grant_replaced", text: "A later consent of the same person or shop has invalidated the tokens."},
+	{reasons: "not_begun not_verified", text: "grantd could not ask the provider. The node's log says why."},
 	{reasons: "interrupted not_stored not_opened", text: "grantd could not finish storing the account. The node's log says why."},
 }
 

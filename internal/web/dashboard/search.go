@@ -52,7 +52,7 @@ func (v *visit) search() error {
 	}
 	v.mayTakeLong("Search")
 	var err error
-	if b.Tenants, err = v.findTenants(client.TenantFilter{Search: b.Text, Limit: resultsOfAKind}); err != nil {
+	if b.Tenants, err = v.searchTenants(client.TenantFilter{Search: b.Text, Limit: resultsOfAKind}); err != nil {
 		return err
 	}
 	if b.Integrations, err = v.integrationList(); err != nil {

@@ -45,7 +45,7 @@ type tenantsBody struct {
 func (v *visit) tenants() error {
 	b := tenantsBody{Search: clean.Search(v.value("search"))}
 	var err error
-	if b.TenantList, err = v.findTenants(client.TenantFilter{Search: b.Search, Count: true, Cursor: v.value("cursor"), Limit: tenantsAtOnce}); err != nil {
+	if b.TenantList, err = v.searchTenants(client.TenantFilter{Search: b.Search, Count: true, Cursor: v.value("cursor"), Limit: tenantsAtOnce}); err != nil {
 		return err
 	}
 	if v.value("cursor") != "" {
@@ -76,6 +76,7 @@ type tenantBody struct {
 	Users      []user         // some of them
 	AllUsers   int
 	Keys       []wire.Key
+	Attempts   []connectAttempt
 	Events     []tenantEvent
 	SomeEvents bool     // Events are from only a part of the histories
 	Caveats    []string // about the accounts in an incident
@@ -116,7 +117,7 @@ func usersOf(accounts []wire.Account) []user {
 func (v *visit) tenant() error {
 	id := v.r.PathValue("tenant")
 	t, err := v.api().Tenant(v.r.Context(), id)
-	unknown := client.CodeOf(err) == wire.CodeNotFound // it may still have keys, or accounts that the visitor sees
+	unknown := client.CodeOf(err) == wire.CodeNotFound // it may still have keys, links, or accounts that the visitor sees
 	if err != nil && !unknown {
 		return err
 	}
@@ -135,7 +136,8 @@ func (v *visit) tenant() error {
 	if b.Keys, err = v.keysWhere(id, func(wire.Key) bool { return true }); err != nil {
 		return err
 	}
-	if unknown && len(accounts)+len(b.Keys) == 0 {
+	b.Attempts = v.attemptsOf(id)
+	if unknown && len(accounts)+len(b.Keys)+len(b.Attempts) == 0 {
 		return v.missingTenant(id)
 	}
 	if b.Events, b.SomeEvents, err = v.eventsOf(accounts); err != nil {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/grantd/grantd/internal/connect/offers"
 	"github.com/grantd/grantd/internal/panics/httppanics"
+	"github.com/grantd/grantd/internal/telemetry/loglimit"
 	"github.com/grantd/grantd/internal/web/dashboard"
 )
 
@@ -47,6 +48,8 @@ type api struct {
 
 	basePath  string // see basepath.go
 	dashboard *dashboard.Dashboard
+
+	customerLog *loglimit.Kinds
 }
 
 // New returns the handler of the whole HTTP API. It starts no goroutine and holds no
@@ -59,6 +62,7 @@ func New(d Deps, o Options) http.Handler {
 	if a.timeout <= 0 {
 		a.timeout = defaultRequestTimeout
 	}
+	a.customerLog = loglimit.NewKinds(a.log, customerLogEvery, customerLogBurst)
 	a.basePath = basePathOf(d.Connect.PublicURL())
 	a.dashboard = a.newDashboard()
 	a.metrics = newMetrics(o.Registerer, a.log)

@@ -27,7 +27,7 @@ func (a *api) openApproval(req *request) error {
 // followApproval answers POST /connect/approval/{link}, which sends the administrator to the provider.
 func (a *api) followApproval(req *request) error {
 	if !req.sameSite() {
-		return req.message(connectpage.OtherSite)
+		return req.message(connectpage.OtherSite, nil)
 	}
 	if a.Quiet() {
 		return req.linkProblem(model.ErrQuiet)
@@ -42,13 +42,14 @@ func (a *api) followApproval(req *request) error {
 // approvalProblem shows an administrator why an approval link does not work.
 func (req *request) approvalProblem(err error) error {
 	if errors.Is(err, connect.ErrApprovalEnded) {
-		return req.message(connectpage.ApprovalEnded)
+		return req.message(connectpage.ApprovalEnded, nil)
 	}
 	return req.linkProblem(err)
 }
 
-// message answers with one of the messages of package connectpage.
-func (req *request) message(name string) error {
+// message answers with one of the error messages of package connectpage. cause is for the log, and may be nil.
+func (req *request) message(name string, cause error) error {
+	req.customerError = &customerError{kind: name, cause: cause}
 	return req.page(func(language string) (connectpage.Page, error) { return connectpage.Message(name, language) })
 }
 

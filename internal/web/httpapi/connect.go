@@ -61,9 +61,7 @@ func (a *api) openLink(req *request) error {
 // followLink answers POST /connect/{link}, which sends the person to the provider, or takes their choice.
 func (a *api) followLink(req *request) error {
 	if !req.sameSite() {
-		return req.page(func(language string) (connectpage.Page, error) {
-			return connectpage.Message(connectpage.OtherSite, language)
-		})
+		return req.message(connectpage.OtherSite, nil)
 	}
 	form, err := req.readForm()
 	if err != nil {
@@ -129,6 +127,7 @@ func (req *request) enter(link string, form url.Values) error {
 		} else if !errors.As(err, &refusal) {
 			return req.linkProblem(err)
 		}
+		req.customerError = &customerError{kind: refusal.Code, cause: refusal.Cause}
 	}
 	v, err := req.a.Connect.Look(&req.ctx, link)
 	if err != nil {
@@ -143,7 +142,7 @@ func (req *request) askAgain(link string, form url.Values, why error) error {
 	if err != nil {
 		return req.linkProblem(err)
 	}
-	req.a.log.DebugContext(&req.ctx, "variables of a link were refused", req.attrs("err", why)...)
+	req.customerError = &customerError{kind: string(connect.OutcomeVariables), cause: why}
 	return req.page(func(language string) (connectpage.Page, error) { return connectpage.Again(v, form, language) })
 }
 
@@ -164,9 +163,9 @@ func (req *request) linkProblem(err error) error {
 	case errors.Is(err, connect.ErrTooMany):
 		message = connectpage.TooMany
 	default:
-		req.a.log.ErrorContext(&req.ctx, "a flow could not start", req.attrs("err", err)...)
+		return req.message(message, err)
 	}
-	return req.page(func(language string) (connectpage.Page, error) { return connectpage.Message(message, language) })
+	return req.message(message, nil)
 }
 
 // callback answers GET /callback, and GET /oauth/callback/{id} for one integration alone,
@@ -177,7 +176,7 @@ func (a *api) callback(req *request) error {
 	}
 	params, err := url.ParseQuery(req.r.URL.RawQuery)
 	if err != nil {
-		return req.writeResult(connect.Result{Outcome: connect.OutcomeTwice})
+		return req.outcome(connect.Result{Outcome: connect.OutcomeTwice, Cause: errors.New("the query cannot be parsed")})
 	}
 	if result, isInstall := req.receiveInstall(params); isInstall {
 		return req.writeInstall(result)
@@ -190,6 +189,9 @@ func (req *request) outcome(r connect.Result) error {
 	if r.Account != (model.Ref{}) {
 		req.account = r.Account
 		req.changed()
+	}
+	if r.Outcome.IsFailure() || r.Cause != nil {
+		req.customerError = &customerError{kind: string(r.Outcome), reason: r.Reason, cause: r.Cause}
 	}
 	if r.ReturnURL != "" {
 		return req.sendTo(r.ReturnURL)

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog"
@@ -76,6 +77,12 @@ func (req *request) writeInstall(r install.Result) error {
 		http.SetCookie(req, &http.Cookie{
 			Name: name, Value: r.Cookie.Reveal(), Path: "/", MaxAge: int(catalog.MaxClaimTime.Seconds()), Secure: secure, HttpOnly: true, SameSite: http.SameSiteLaxMode,
 		})
+	}
+	if !slices.Contains([]install.Outcome{install.OutcomeRedirect, install.OutcomeFramed, install.OutcomePending}, r.Outcome) {
+		req.customerError = &customerError{kind: "install_" + string(r.Outcome), reason: r.Reason, cause: r.Cause}
+		if r.Integration != nil {
+			req.customerError.integration = r.Integration.ID
+		}
 	}
 	if r.Outcome != install.OutcomeRedirect {
 		return req.page(func(language string) (connectpage.Page, error) { return connectpage.Install(r, language) })

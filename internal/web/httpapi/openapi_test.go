@@ -471,6 +471,7 @@ func TestAnswersFollowTheDocument(t *testing.T) {
 	do("POST", "/v1/links", apitest.AdminKey, linkBody("acme", "github"))
 	w.FakeConnect.Open = []connect.Link{{ID: "ln_1", Ref: model.Ref{Tenant: "acme", ID: "gh"}, Integration: "github", CreatedAt: time.Now(), ExpiresAt: time.Now()}}
 	do("GET", "/v1/links", apitest.AdminKey, "")
+	do("GET", "/v1/tenants/acme/connect-attempts", apitest.AdminKey, "")
 	do("GET", "/v1/links/ln_1", apitest.AdminKey, "")
 	do("GET", "/v1/links/ln_2", apitest.AdminKey, "")
 	do("DELETE", "/v1/links/ln_1", apitest.AdminKey, "")

@@ -71,6 +71,7 @@ type Connect interface {
 	LinksWithin(tenant, after string, limit int, match func(*connect.Link) bool) ([]connect.Link, error)
 	Cancel(ctx context.Context, id string, may func(*connect.Link) bool) error
 	Status(ctx context.Context, id string) (connect.Status, error)
+	Attempts(tenant string, match func(*connect.Link) bool) ([]connect.Attempt, error)
 	LookApproval(link string) (connect.View, error)
 	StartApproval(ctx context.Context, link string) (string, error)
 	PublicURL() string

@@ -49,6 +49,8 @@ type request struct {
 	made    string // the id of what the request has created, if the path does not name it
 	count   int    // of the accounts that it has exported
 	code    wire.Code
+
+	customerError *customerError
 }
 
 // WriteHeader remembers and writes the status. Others may come before the answer's own.
@@ -145,7 +147,9 @@ func (req *request) checkRate() error {
 func (req *request) fail(err error) {
 	p := problemOf(err)
 	req.code = p.code
-	if p.status == http.StatusInternalServerError {
+	if req.route.isForCustomers() {
+		req.customerError = &customerError{kind: string(p.code), reason: p.detail, cause: p.cause}
+	} else if p.status == http.StatusInternalServerError {
 		req.a.log.ErrorContext(&req.ctx, "request failed", req.attrs(slog.Any("error", p.cause))...)
 	}
 	if req.status != 0 {
@@ -175,6 +179,9 @@ func (req *request) record(elapsed time.Duration) {
 	req.a.metrics.observe(req.route, req.status, elapsed)
 	if req.route != nil && req.route.audit && req.key != nil && req.status/100 == 2 && !req.tried {
 		req.changed()
+	}
+	if req.route.isForCustomers() {
+		req.logCustomerError()
 	}
 	req.access(elapsed)
 	req.endSpan()

@@ -19,6 +19,8 @@ type route struct {
 	// session routes are for pages of other origins. They accept the key of a customer's
 	// session, and no API key.
 	session bool
+	// page routes answer a customer's browser.
+	page bool
 	// audit routes change something. They are logged at info, and in the audit log.
 	audit bool
 	// outside routes send something to providers or receivers of webhooks. A quiet cluster
@@ -107,15 +109,15 @@ func (a *api) routes() []*route {
 		{method: "POST", path: "/v1/session/links", session: true, audit: true, outside: true, handle: a.createSessionLink},
 		{method: "GET", path: "/v1/session/links/{id}", session: true, handle: a.getSessionLink},
 		{method: "GET", path: "/connections.js", open: true, handle: a.component},
-		{method: "GET", path: "/connect/{link}", open: true, handle: a.openLink},
-		{method: "POST", path: "/connect/{link}", open: true, handle: a.followLink},
-		{method: "GET", path: "/connect/approval/{link}", open: true, handle: a.openApproval},
-		{method: "POST", path: "/connect/approval/{link}", open: true, handle: a.followApproval},
+		{method: "GET", path: "/connect/{link}", open: true, page: true, handle: a.openLink},
+		{method: "POST", path: "/connect/{link}", open: true, page: true, handle: a.followLink},
+		{method: "GET", path: "/connect/approval/{link}", open: true, page: true, handle: a.openApproval},
+		{method: "POST", path: "/connect/approval/{link}", open: true, page: true, handle: a.followApproval},
 		{method: "GET", path: "/connect/logos/{id}/{name}", open: true, handle: a.logo},
-		{method: "GET", path: "/callback", open: true, handle: a.callback},
-		{method: "POST", path: "/callback", open: true, handle: a.postedCallback},
-		{method: "GET", path: "/oauth/callback/{id}", open: true, handle: a.callback},
-		{method: "POST", path: "/oauth/callback/{id}", open: true, handle: a.postedCallback},
+		{method: "GET", path: "/callback", open: true, page: true, handle: a.callback},
+		{method: "POST", path: "/callback", open: true, page: true, handle: a.postedCallback},
+		{method: "GET", path: "/oauth/callback/{id}", open: true, page: true, handle: a.callback},
+		{method: "POST", path: "/oauth/callback/{id}", open: true, page: true, handle: a.postedCallback},
 
 		{method: "PUT", path: "/v1/webhooks/{id}", audit: true, handle: a.putWebhook},
 		{method: "GET", path: "/v1/webhooks/{id}", handle: a.getWebhook},
@@ -169,6 +171,7 @@ func (a *api) routes() []*route {
 		{method: "GET", path: "/v1/tenants/{tenant}", handle: a.getTenant},
 		{method: "PUT", path: "/v1/tenants/{tenant}", audit: true, handle: a.putTenant},
 		{method: "DELETE", path: "/v1/tenants/{tenant}", audit: true, handle: a.deleteTenant},
+		{method: "GET", path: "/v1/tenants/{tenant}/connect-attempts", handle: a.listConnectAttempts},
 		{method: "GET", path: "/v1/tenants/{tenant}/deletion", handle: a.getTenantDeletion},
 		{method: "GET", path: "/v1/tenants/{tenant}/receipt", handle: a.tenantReceipt},
 		{method: "DELETE", path: "/v1/tenants/{tenant}/users/{user}", audit: true, handle: a.deleteTenant},

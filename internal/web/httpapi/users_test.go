@@ -49,6 +49,7 @@ var userRoutes = map[string]userRoute{
 	"GET /v1/links":                                  {reach: shows},
 	"GET /v1/links/{id}":                             {reach: changes, path: "/v1/links/ln_{account}"},
 	"DELETE /v1/links/{id}":                          {reach: changes, path: "/v1/links/ln_{account}"},
+	"GET /v1/tenants/{tenant}/connect-attempts":      {reach: shows},
 	"GET /v1/status":                                 {reach: shows},
 	"GET /v1/tenants":                                {path: "/v1/tenants?count=true"},
 	"POST /v1/accounts:retry":                        {path: "/v1/accounts:retry?integration=mail"},

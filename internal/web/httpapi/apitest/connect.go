@@ -133,6 +133,16 @@ func (f *FakeConnect) Links(after string, limit int, match func(*connect.Link) b
 	return all, f.Err
 }
 
+// Attempts implements httpapi.Connect. Nobody has come back from the provider with any of the open links.
+func (f *FakeConnect) Attempts(tenant string, match func(*connect.Link) bool) (all []connect.Attempt, _ error) {
+	for _, l := range f.Open {
+		if l.Ref.Tenant == tenant && match(&l) {
+			all = append(all, connect.Attempt{Link: l, Progress: connect.Progress{Stage: connect.StageAtProvider, At: time.Now()}})
+		}
+	}
+	return all, f.Err
+}
+
 // Cancel implements httpapi.Connect.
 func (f *FakeConnect) Cancel(_ context.Context, id string, may func(*connect.Link) bool) error {
 	for _, l := range f.Open {

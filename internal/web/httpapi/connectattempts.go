@@ -1,0 +1,44 @@
+package httpapi
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+
+	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/wire"
+)
+
+// listConnectAttempts answers GET /v1/tenants/{tenant}/connect-attempts. A key sees the links whose events it sees, and
+// a tenant outside its scope looks like one without links (I7).
+func (a *api) listConnectAttempts(req *request) error {
+	tenant := req.r.PathValue("tenant")
+	_, err := req.query()
+	if err = cmp.Or(req.need(wire.PermAccountsRead), model.CheckID("tenant", tenant), err); err != nil {
+		return err
+	}
+	var attempts []connect.Attempt
+	if req.key.SeesTenant(tenant) {
+		attempts, err = a.Connect.Attempts(tenant, func(l *connect.Link) bool { return req.key.Sees(l.Account()) })
+		if err != nil {
+			return err
+		}
+	}
+	list := wire.ConnectAttemptList{Attempts: []wire.ConnectAttempt{}}
+	for _, attempt := range attempts {
+		list.Attempts = append(list.Attempts, connectAttemptOf(attempt))
+	}
+	return req.json(http.StatusOK, list)
+}
+
+func connectAttemptOf(a connect.Attempt) wire.ConnectAttempt {
+	shown := wire.ConnectAttempt{
+		Link: a.Link.ID, Account: a.Link.Ref.String(), User: a.Link.User, Integration: a.Link.Integration,
+		Stage: string(a.Stage), At: wire.At(a.At), Ended: a.Ended, Failures: []wire.ConnectFailure{},
+	}
+	for _, f := range slices.Backward(a.Failures) {
+		shown.Failures = append(shown.Failures, wire.ConnectFailure{At: wire.At(f.At), Reason: f.Reason, ProviderMessage: f.Message})
+	}
+	return shown
+}
