@@ -52,7 +52,7 @@ func TestMailboxesInABrowser(t *testing.T) {
 			for step, want := range map[string]string{
 				"three":        "ada@acme.example|bea@acme.example|sales@acme.example",
 				"duplicate":    "Already connected|Mail, sales@acme.example|Cancel|Add it anyway|Use another account",
-				"wrong person": "That was a different account|Mail|You signed in as sales@acme.example.|Sign in as ada@acme.example.|Cancel|Try again",
+				"wrong person": "That was a different account|Mail|You signed in as sales@acme.example.|Sign in as ada@acme.example.|To change the person, ask support.|Cancel|Try again",
 				"reconnected":  "Mail, ada@acme.example: Connected",
 			} {
 				if got := seen.Texts[step]; got != want {
