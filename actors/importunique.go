@@ -27,12 +27,12 @@ func (s *System) reserve(ctx context.Context, what *model.Import) (id []byte, en
 	}
 	in, token := s.integration(what.Integration), model.RefreshTokenOf(what.Credential)
 	singleUse := in.Entry.Rotates() && !token.IsZero()
-	if s.tokenID == nil || singleUse && what.Reauthorise || !s.of(what.Ref).owned() {
+	if s.tokenID == nil || !s.of(what.Ref).owned() {
 		return nil, end, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, capLimit)
 	defer cancel()
-	if !singleUse {
+	if !singleUse || what.Reauthorise {
 		return s.sharedTokenID(ctx, what, in), end, nil
 	}
 	if id = s.tokenID(ctx, what.Integration, token); id == nil {

@@ -95,8 +95,9 @@ func TestReceiptAndReportCountASharedGrantAsRevoked(t *testing.T) {
 				defer stop()
 				for _, id := range []string{"mail", "calendar", "drive", "mail"} {
 					b.link(b.consent(model.Ref{Tenant: "acme", ID: id}, consenter{"ada", "demo"}))
+					time.Sleep(time.Second)
 				}
-				for _, id := range []string{"mail", "calendar", "drive"} {
+				for _, id := range []string{"drive", "calendar", "mail"} {
 					r.disconnect(model.Ref{Tenant: "acme", ID: id}, model.RevokeAuto)
 					time.Sleep(time.Second)
 				}
@@ -114,6 +115,47 @@ func TestReceiptAndReportCountASharedGrantAsRevoked(t *testing.T) {
 				}
 				if !maps.Equal(report.Totals, receipt.Grants) || !maps.Equal(report.OtherGrants, receipt.OtherGrants) {
 					t.Errorf("the report has %v and %v", report.Totals, report.OtherGrants)
+				}
+			})
+		})
+	}
+}
+
+func TestAnOlderAccountVouchesOnlyForConsentsThatItHasOutlived(t *testing.T) {
+	for name, c := range map[string]struct {
+		isAppRemoved, isRefreshed bool
+		kept                      int
+	}{
+		"the app was removed between the consents": {isAppRemoved: true, kept: 1},
+		"nothing shows that it was not":            {kept: 1},
+		"the older account was refreshed since":    {isRefreshed: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			bubble(t, func(t *testing.T, r *rig) {
+				b := newConsentBook(r, catalog.RevokesGrant, "static")
+				o, stop := r.offboard(t)
+				defer stop()
+				older, newer := model.Ref{Tenant: "acme", ID: "older"}, model.Ref{Tenant: "acme", ID: "newer"}
+				first := b.consent(older, consenter{"ada", "demo"})
+				if c.isRefreshed {
+					_, token := r.account("spare")
+					first.Credential = model.OAuthGrant{AccessToken: token.AccessToken, RefreshToken: token.RefreshToken}
+				}
+				b.link(first)
+				time.Sleep(time.Second)
+				if c.isAppRemoved {
+					clear(b.living)
+				}
+				b.link(b.consent(newer, consenter{"ada", "demo"}))
+				if c.isRefreshed {
+					if _, err := r.system.Refresh(t.Context(), older, nil); err != nil {
+						t.Fatal(err)
+					}
+				}
+				r.disconnect(newer, model.RevokeAuto)
+				time.Sleep(time.Second)
+				if got := deleteTenant(t, o, "acme").Grants; got[wire.GrantKept] != c.kept {
+					t.Errorf("the receipt has %v, and %v live", got, b.alive())
 				}
 			})
 		})

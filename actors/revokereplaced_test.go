@@ -101,6 +101,30 @@ func (b *consentBook) alive() map[string]consenter {
 	return maps.Clone(b.living)
 }
 
+func TestARepeatedTokenIsSparedAlthoughThePersonIsUnknown(t *testing.T) {
+	for _, rotation := range []catalog.Rotation{"static", catalog.Rotating} {
+		for _, repeats := range []bool{false, true} {
+			bubble(t, func(t *testing.T, r *rig) {
+				b := newConsentBook(r, catalog.RevokesToken, rotation)
+				b.repeats = repeats
+				refs := []model.Ref{{Tenant: "acme", ID: "crm"}, {Tenant: "globex", ID: "crm"}}
+				for _, ref := range refs {
+					in := b.consent(ref, consenter{"somebody", "demo"})
+					in.Subject, in.GrantID = nil, nil
+					b.link(in)
+				}
+				for i, ref := range refs {
+					r.disconnect(ref, model.RevokeAuto)
+					time.Sleep(time.Minute)
+					if alive := len(b.alive()); alive != 1-i {
+						t.Errorf("%s, repeated: %v: %d tokens work after %d disconnects", rotation, repeats, alive, i+1)
+					}
+				}
+			})
+		}
+	}
+}
+
 func TestAGrantOnWhichTheAccountMayRestStaysUntilTheDisconnect(t *testing.T) {
 	ref := model.Ref{Tenant: "acme", ID: "crm"}
 	ada, bea := consenter{"ada", "demo"}, consenter{"bea", "demo"}

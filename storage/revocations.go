@@ -108,6 +108,7 @@ func encodeRevocation(r model.Revocation) []byte {
 	m.number(10, uint64(r.Answer.Status))
 	m.text(11, r.Answer.Code)
 	m.flag(12, r.HadFurtherSecrets)
+	m.flag(13, r.AreSecretsCounted)
 	return m
 }
 
@@ -131,6 +132,7 @@ func decodeRevocation(key, value []byte, rev uint64) (r model.Revocation, err er
 	r = model.Revocation{
 		ID:                name[at+1:],
 		HadFurtherSecrets: p.HadFurtherSecrets,
+		AreSecretsCounted: p.AreSecretsCounted,
 		Choice:            model.Revoke(p.Choice),
 		Origin:            model.GrantOrigin(p.Origin),
 		State:             model.RevocationState(p.State),

@@ -15,7 +15,7 @@ func toRevoke(id string, r model.Ref, after time.Duration) model.Revocation {
 	a.HistoryNext = 0
 	a.Revoke = ""
 	return model.Revocation{
-		ID: id, Account: a, HadFurtherSecrets: true, Choice: model.RevokeAlways, Origin: model.OriginReplaced, State: model.RevocationResumed,
+		ID: id, Account: a, HadFurtherSecrets: true, AreSecretsCounted: true, Choice: model.RevokeAlways, Origin: model.OriginReplaced, State: model.RevocationResumed,
 		Reason: model.DelayRequestFailed, RevealsOthers: true, Answer: model.RevocationAnswer{At: t0, Status: 401, Code: "invalid_client"},
 		Since: t0, At: t0.Add(after), Tries: 3,
 	}

@@ -115,7 +115,10 @@ func ToRevoke(id string, origin model.GrantOrigin, rec model.Account, now time.T
 	if rec.Claim != nil { // its request may be under way, whatever became of earlier ones
 		rec.Claim.Uncertain = false
 	}
-	return []model.Revocation{{ID: id, Account: rec, Choice: choice, Origin: origin, State: model.RevocationPending, Since: now, At: now}}
+	return []model.Revocation{{
+		ID: id, Account: rec, AreSecretsCounted: true,
+		Choice: choice, Origin: origin, State: model.RevocationPending, Since: now, At: now,
+	}}
 }
 
 // holdsTokens reports whether there is anything to revoke.

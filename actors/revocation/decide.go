@@ -138,7 +138,7 @@ func spareHolders(f *facts) decision {
 	if f.Origin == model.OriginReplaced {
 		return spareHoldersOfReplaced(f)
 	}
-	d := decision{action: f.keepIf(f.outlivesOtherRevocations()), reason: model.ReasonGrantShared, isSpared: true}
+	d := decision{action: f.keepIf(f.outlivesOtherRevocations() || f.needsOwnRequest()), reason: model.ReasonGrantShared, isSpared: true}
 	switch {
 	case f.others.wereGivenToken:
 		d = decision{action: giveUp, reason: model.ReasonGrantShared, detail: "another account was given the same token, and a revocation would end it"}

@@ -41,6 +41,12 @@ func (f *facts) outlivesOtherRevocations() bool {
 	return mayRevokeOthers(f.in) && !lastRevokesAll
 }
 
+// needsOwnRequest reports whether a deletion presents these tokens too when the grant's last account leaves. That
+// account's tokens may be from before an unnoticed uninstall, and most providers accept an invalid token silently.
+func (f *facts) needsOwnRequest() bool {
+	return f.isOwnRevokedByDeletion && mayRevokeOthers(f.in) && !revocationrules.Of(&f.in.Entry).RevokesLiveTokens()
+}
+
 func (f *facts) isLeaked() bool { return f.Choice == model.RevokeLeaked && !f.SparesOthers() }
 
 func (f *facts) isUndeferredDisconnect() bool {

@@ -76,6 +76,8 @@ type Revocation struct {
 	Account Account
 	// HadFurtherSecrets is set for a discarded grant that came with some. An account counts its own.
 	HadFurtherSecrets bool
+	// AreSecretsCounted is false if a version before 1.4.0 has written it, which destroyed further secrets without a count.
+	AreSecretsCounted bool
 
 	Choice Revoke // the caller's
 	Origin GrantOrigin
@@ -113,6 +115,7 @@ func (r *Revocation) Summary() RevocationSummary {
 		RevocationStatus: RevocationStatus{Outcome: GrantPending, At: r.Since, Reason: r.Reason},
 		Answer:           r.Answer,
 		RevealsOthers:    r.RevealsOthers || r.State != RevocationPending || r.Origin == OriginReplaced,
+		MayLackSecrets:   !r.AreSecretsCounted,
 		WasInvalid:       a.State == StateNeedsReauth && ShowsInvalidGrant(a.Reason) && !a.MayRefresh(),
 	}
 	if r.State != RevocationDeferred {

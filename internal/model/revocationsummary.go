@@ -32,6 +32,8 @@ type RevocationSummary struct {
 	RevealsOthers bool `json:"reveals_others,omitempty"`
 	// WasInvalid is set if the provider had called the tokens invalid, so that their revocation may have reached nothing.
 	WasInvalid bool `json:"was_invalid,omitempty"`
+	// MayLackSecrets is set if the account's further secrets were not counted; see [Revocation.AreSecretsCounted].
+	MayLackSecrets bool `json:"may_lack_secrets,omitempty"`
 	// NextTryAt and Deadline are set while the outcome is pending. After the deadline, the tokens are destroyed.
 	NextTryAt time.Time `json:"next_try_at,omitzero"`
 	Deadline  time.Time `json:"deadline,omitzero"`

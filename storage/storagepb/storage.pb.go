@@ -2393,6 +2393,7 @@ type RevocationRecord struct {
 	AnswerStatus      int64                  `protobuf:"varint,10,opt,name=answer_status,json=answerStatus,proto3" json:"answer_status,omitempty"`
 	AnswerCode        string                 `protobuf:"bytes,11,opt,name=answer_code,json=answerCode,proto3" json:"answer_code,omitempty"`
 	HadFurtherSecrets bool                   `protobuf:"varint,12,opt,name=had_further_secrets,json=hadFurtherSecrets,proto3" json:"had_further_secrets,omitempty"`
+	AreSecretsCounted bool                   `protobuf:"varint,13,opt,name=are_secrets_counted,json=areSecretsCounted,proto3" json:"are_secrets_counted,omitempty"`
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
@@ -2507,6 +2508,13 @@ func (x *RevocationRecord) GetAnswerCode() string {
 func (x *RevocationRecord) GetHadFurtherSecrets() bool {
 	if x != nil {
 		return x.HadFurtherSecrets
+	}
+	return false
+}
+
+func (x *RevocationRecord) GetAreSecretsCounted() bool {
+	if x != nil {
+		return x.AreSecretsCounted
 	}
 	return false
 }
@@ -2792,7 +2800,7 @@ const file_storage_proto_rawDesc = "" +
 	"\x06status\x18\b \x01(\x03R\x06status\x12\x16\n" +
 	"\x06answer\x18\t \x01(\tR\x06answer\x12\x14\n" +
 	"\x05error\x18\n" +
-	" \x01(\tR\x05error\"\xa8\x03\n" +
+	" \x01(\tR\x05error\"\xd8\x03\n" +
 	"\x10RevocationRecord\x12\x18\n" +
 	"\aaccount\x18\x01 \x01(\fR\aaccount\x120\n" +
 	"\x05since\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\x05since\x12\x14\n" +
@@ -2807,7 +2815,8 @@ const file_storage_proto_rawDesc = "" +
 	" \x01(\x03R\fanswerStatus\x12\x1f\n" +
 	"\vanswer_code\x18\v \x01(\tR\n" +
 	"answerCode\x12.\n" +
-	"\x13had_further_secrets\x18\f \x01(\bR\x11hadFurtherSecretsB,Z*github.com/grantd/grantd/storage/storagepbb\x06proto3"
+	"\x13had_further_secrets\x18\f \x01(\bR\x11hadFurtherSecrets\x12.\n" +
+	"\x13are_secrets_counted\x18\r \x01(\bR\x11areSecretsCountedB,Z*github.com/grantd/grantd/storage/storagepbb\x06proto3"
 
 var (
 	file_storage_proto_rawDescOnce sync.Once

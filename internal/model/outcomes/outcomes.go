@@ -39,7 +39,7 @@ func Of(e *Evidence, now time.Time) model.AccountRevocations {
 	}
 	r.Earlier = slices.DeleteFunc(all, func(s model.RevocationSummary) bool { return isStored && s == *last })
 	r.Others = e.countOthers(&r)
-	lostSecretsUncounted := last != nil && !isStored && e.ProviderHasSecrets
+	lostSecretsUncounted := last != nil && (!isStored || last.MayLackSecrets) && e.ProviderHasSecrets
 	if lostSecretsUncounted || e.mayLackGrants(now) {
 		r.Others[string(model.OtherNotCounted)] = 1
 	}

@@ -46,6 +46,12 @@ func TestOutcomesFollowTheEvidence(t *testing.T) {
 	reconnected := func(e *Evidence) { e.Account.State = model.StateActive }
 	refreshing := func(e *Evidence) { e.History[0].Attempt = "a1" }
 	anHourAgo := func(e *Evidence) { e.History[0].At = now.Add(-time.Hour) }
+	begunEarlier := func(e *Evidence) {
+		v := model.Revocation{ID: "r1", Origin: model.OriginDisconnect, Account: e.Account.Account}
+		s := v.Summary()
+		s.Outcome = model.GrantRevoked
+		e.Account.Outcomes = e.Account.Outcomes.With(s)
+	}
 	atReplica := func(e *Evidence) { e.LacksRevocations = true }
 	withSecrets := func(e *Evidence) { e.ProviderHasSecrets = true }
 
@@ -68,6 +74,8 @@ func TestOutcomesFollowTheEvidence(t *testing.T) {
 		{"finished by an earlier version", []step{revokedBefore, left, line(model.WhatRevocationFailed, 2)}, "refused map[] left valid"},
 		{"and reconnected", []step{revokedBefore, left, line(model.WhatRevocationFailed, 2), reconnected}, "refused map[] left valid"},
 		{"which counted no secrets", []step{left, line(model.WhatRevoked, 2), withSecrets}, "revoked map[not_counted:1]"},
+		{"begun by it, and finished here", []step{left, begunEarlier, withSecrets}, "revoked map[not_counted:1]"},
+		{"begun and finished here", []step{left, revoked, withSecrets}, "revoked map[]"},
 		{"never recorded", []step{left}, "unknown map[] left valid"},
 		{"recorded only for an earlier grant", []step{revokedBefore, line(model.WhatRevoked, 1)}, "unknown map[] left valid"},
 

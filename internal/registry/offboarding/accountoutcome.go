@@ -43,7 +43,7 @@ func (r *outcomeReader) outcome(ctx context.Context, a model.AccountView) (accou
 	if err != nil || out.Outcome != model.GrantKept {
 		return out, err
 	}
-	at, err := r.revokedThroughOthers(ctx, &a.Account)
+	at, err := r.revokedThroughOthers(ctx, &a)
 	if !at.IsZero() {
 		out.RevocationStatus = model.RevocationStatus{Outcome: model.GrantRevoked, At: at, Reason: model.ReasonGrantShared}
 	}
