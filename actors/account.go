@@ -44,9 +44,10 @@ type account struct {
 	narrow          narrow.Cache
 	exclusive       exclusiveTurns
 	// handBacks are callers who want the account observed. No refresh begins while there are any.
-	handBacks   []handBack
-	waiterTimer *time.Timer      // for the first waiter; nil: there is none
-	noted       map[any]struct{} // what note has written; at most maxNoted
+	handBacks     []handBack
+	waiterTimer   *time.Timer // for the first deadline of a waiter; nil: there is none
+	waiterTimerAt time.Time
+	noted         map[any]struct{} // what note has written; at most maxNoted
 	// refusedGeneration is that of the last access token that a caller has reported as refused; 0: none.
 	refusedGeneration uint64
 	// checkDeadline is until when the check that a report has caused may be under way.

@@ -7,6 +7,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/refreshqueue"
 	"github.com/grantd/grantd/internal/telemetry/tracing"
 )
 
@@ -25,6 +26,7 @@ const (
 func (s *System) askForRefresh(ctx context.Context, ref model.Ref, overloaded onOverload, apply func(*account, waiter)) result {
 	ctx, span := tracing.Start(ctx, "wait for refresh")
 	defer span.End()
+	ctx, _ = refreshqueue.WithDeadline(ctx)
 	return s.retryBriefFailures(ctx, func(ctx context.Context) result { return s.admitAndAwait(ctx, ref, overloaded, apply) })
 }
 
@@ -36,7 +38,7 @@ func (s *System) admitAndAwait(ctx context.Context, ref model.Ref, overloaded on
 	queues, why := s.admit(ref, first, overloaded)
 	if queues {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, model.RefreshWaitTimeout) // for the queue and the refresh together
+		ctx, cancel = refreshqueue.UntilDeadline(ctx) // On an overloaded node, the actor may notice the deadline late.
 		defer cancel()
 		begun, why = s.queueForRoom(ctx, ref)
 	}
@@ -51,9 +53,10 @@ func (s *System) admitAndAwait(ctx context.Context, ref model.Ref, overloaded on
 		defer arrived()
 	}
 	span := trace.SpanFromContext(ctx)
+	deadline, _ := refreshqueue.Deadline(ctx)
 	return s.await(ctx, request{ref: ref, apply: func(a *account, r reply) {
 		arrived()
-		apply(a, waiter{reply: r, span: span})
+		apply(a, waiter{reply: r, span: span, until: deadline})
 		begun()
 	}})
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/grantd/grantd/actors/schedule"
 	"github.com/grantd/grantd/internal/catalog/inputs"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/refreshqueue"
 )
 
 // A refresh has failed, and a caller has no valid token. If the provider has only declined the request, the
@@ -94,7 +95,7 @@ func (s *System) retryBriefFailures(ctx context.Context, ask func(context.Contex
 	if _, ok := errors.AsType[*health.BriefFailure](r.err); !ok {
 		return r
 	}
-	ctx, cancel := context.WithDeadline(ctx, start.Add(model.RefreshWaitTimeout))
+	ctx, cancel := refreshqueue.UntilDeadline(ctx)
 	defer cancel()
 	for {
 		brief, ok := errors.AsType[*health.BriefFailure](r.err)

@@ -10,6 +10,7 @@ import (
 	"github.com/grantd/grantd/actors/narrow"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/refreshqueue"
 )
 
 // Package narrow keeps narrow tokens. This file connects it to the accounts, and to callers, who wait among the
@@ -44,7 +45,8 @@ func (s *System) NarrowToken(ctx context.Context, ref model.Ref, r model.NarrowR
 // awaitNarrow asks the account's actor. A caller that gets no room waits here, so that the account's other tokens
 // need not.
 func (s *System) awaitNarrow(ctx context.Context, ref model.Ref, r model.NarrowRequest) result {
-	waiting, cancel := context.WithTimeout(ctx, model.RefreshWaitTimeout)
+	ctx, _ = refreshqueue.WithDeadline(ctx)
+	waiting, cancel := refreshqueue.UntilDeadline(ctx)
 	defer cancel()
 	for {
 		got := s.askForRefresh(ctx, ref, refuseCaller, func(a *account, w waiter) { a.askNarrow(w, r) })
@@ -73,7 +75,8 @@ func (s *System) renewNarrow(ref model.Ref, need *narrow.Need) {
 		return
 	}
 	s.of(ref).signal(ref, func(a *account) {
-		w := waiter{reply: make(chan result, 1), narrow: need, span: trace.SpanFromContext(s.ctx)}
+		ctx, deadline := refreshqueue.WithDeadline(s.ctx)
+		w := waiter{reply: make(chan result, 1), narrow: need, span: trace.SpanFromContext(ctx), until: deadline}
 		if !a.answer(w) {
 			a.wait(w)
 		}

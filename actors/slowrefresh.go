@@ -14,15 +14,17 @@ var (
 	errQueued      = model.CauseQueued.Refusal(model.ScopeIntegration, 2*time.Second, "the refresh still waits for its turn among the integration's requests; ask again")
 )
 
-// watchWaiters keeps a timer while callers wait, for when the first has waited long enough.
+// watchWaiters keeps a timer while callers wait, for the first of their deadlines.
 func (a *account) watchWaiters() {
-	sh, ref := a.shard, a.ref
-	switch {
-	case len(a.waiters) == 0 && a.waiterTimer != nil:
+	isTooLate := len(a.waiters) > 0 && a.waiters[len(a.waiters)-1].until.Before(a.waiterTimerAt)
+	if a.waiterTimer != nil && (len(a.waiters) == 0 || isTooLate) {
 		a.waiterTimer.Stop()
 		a.waiterTimer = nil
-	case len(a.waiters) > 0 && a.waiterTimer == nil:
-		a.waiterTimer = time.AfterFunc(time.Until(a.waiters[0].until), func() { sh.signal(ref, (*account).timeOutWaiters, nil) })
+	}
+	if a.waiterTimer == nil && len(a.waiters) > 0 {
+		sh, ref := a.shard, a.ref
+		a.waiterTimerAt = slices.MinFunc(a.waiters, func(v, w waiter) int { return v.until.Compare(w.until) }).until
+		a.waiterTimer = time.AfterFunc(time.Until(a.waiterTimerAt), func() { sh.signal(ref, (*account).timeOutWaiters, nil) })
 	}
 }
 

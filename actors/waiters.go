@@ -26,8 +26,9 @@ type waiter struct {
 	// lacksToken is set if the caller needs a token, and the account's token has expired. A report alone is
 	// not enough, because some callers report their token after any failed call.
 	lacksToken      bool
-	staleGeneration uint64 // the generation that it wants to be replaced
-	until           time.Time
+	staleGeneration uint64    // the generation that it wants to be replaced
+	until           time.Time // the caller's deadline
+	hasWaited       bool
 	span            trace.Span // of its wait
 }
 
@@ -41,7 +42,7 @@ func (a *account) wait(w waiter) {
 		w.fail(a.withoutRefreshToken(w))
 		return
 	}
-	forcesRefresh := w.wantsAccount && !w.refused && w.until.IsZero()
+	forcesRefresh := w.wantsAccount && !w.refused && !w.hasWaited
 	if w.narrow == nil && !forcesRefresh {
 		if err := a.narrow.DefaultRefusal(); err != nil {
 			w.fail(err)
@@ -57,9 +58,7 @@ func (a *account) wait(w waiter) {
 	if w.narrow != nil {
 		w.lacksToken = !w.narrow.ReplacesToken()
 	}
-	if w.until.IsZero() { // else it has waited already
-		w.until = time.Now().Add(model.RefreshWaitTimeout)
-	}
+	w.hasWaited = true
 	a.waiters = append(a.waiters, w)
 	if a.exclusive.suspendsRefreshes || a.expectsFate() || a.waitsForRetry() {
 		return

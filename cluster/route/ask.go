@@ -8,6 +8,7 @@ import (
 
 	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/refreshqueue"
 	"github.com/grantd/grantd/internal/time/retry"
 	"github.com/grantd/grantd/wire/exchange"
 )
@@ -154,6 +155,7 @@ func ask[T any](ctx context.Context, r *Router, q *request[T]) (v T, err error) 
 			return v, &unreached{err}
 		}
 		r.counters.Retried.Add(1)
+		ctx = refreshqueue.WithoutDeadline(ctx)
 	}
 }
 

@@ -37,11 +37,6 @@ type member struct {
 
 func newCluster(t *testing.T) *cluster {
 	c := &cluster{leader: "n2", term: 1, lis: map[string]*bufconn.Listener{}, nodes: map[string]*member{}}
-	knows := func(int) (string, uint64) {
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		return c.leader, c.term
-	}
 	for _, name := range []string{"n1", "n2"} {
 		m := &member{node: &node{}}
 		m.peers = rpc.NewPeers(rpc.PeersConfig{Dial: func(ctx context.Context, node string) (net.Conn, error) {
@@ -55,11 +50,11 @@ func newCluster(t *testing.T) *cluster {
 		}})
 		m.router = route.New(route.Config{
 			Self: name, Shards: 1, ShardOf: func(model.Ref) int { return 0 }, Local: m.node, Peers: m.peers,
-			Leader: knows, Replicas: func(int) []string { return []string{"n1", "n2"} }, LocalReplica: func(int) bool { return true },
+			Leader: c.knows, Replicas: func(int) []string { return []string{"n1", "n2"} }, LocalReplica: func(int) bool { return true },
 		})
 		m.server = rpc.NewServer(rpc.ServerConfig{Node: name, Logger: slog.New(slog.DiscardHandler),
 			Identify: func(context.Context) (string, string, bool) { return rpc.RoleNode, "peer", true }})
-		m.server.Provide(rpc.Services{Owned: m.node, Routed: m.router, Leader: func(model.Ref) (string, uint64) { return knows(0) }})
+		m.server.Provide(rpc.Services{Owned: m.node, Routed: m.router, Leader: func(model.Ref) (string, uint64) { return c.knows(0) }})
 		lis := bufconn.Listen(64 << 10)
 		c.lis[name], c.nodes[name] = lis, m
 		m.served.Go(func() { _ = m.server.Serve(lis) })
@@ -84,6 +79,12 @@ func (c *cluster) kill(name string) {
 	cancel()
 	c.nodes[name].server.Close(ctx)
 	c.nodes[name].served.Wait()
+}
+
+func (c *cluster) knows(int) (leader string, term uint64) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.leader, c.term
 }
 
 func (c *cluster) leads(name string, term uint64) {

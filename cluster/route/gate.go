@@ -14,21 +14,16 @@ func (r *Router) isReplicated(shard int) bool { return len(r.cfg.Replicas(shard)
 // tokenThroughGate lets a caller with an expired token wait before anything is forwarded or retried for it.
 func (r *Router) tokenThroughGate(ctx context.Context, shard int, integration string, ref model.Ref, minTTL time.Duration) (model.Token, error) {
 	arrived := time.Now()
-	limited, cancel := context.WithTimeout(ctx, model.RefreshWaitTimeout)
-	defer cancel()
-	leave, err := r.cfg.Gate.Enter(limited, integration, ref)
+	ctx, _ = refreshqueue.WithDeadline(ctx)
+	leave, err := r.cfg.Gate.Enter(ctx, integration, ref)
 	defer leave()
 	if err != nil && (ctx.Err() != nil || r.seemsExpired(shard, ref, minTTL)) {
 		r.cfg.Overloaded.Add(1)
 		return model.Token{}, err
 	}
-	// After a brief wait, the leader times the request out, because it knows the cause.
-	if err != nil || time.Since(arrived) <= refreshqueue.TurnTimeout {
-		return r.token(ctx, shard, ref, minTTL)
-	}
-	t, err := r.token(limited, shard, ref, minTTL)
-	timedOutAtLeader := model.CauseOf(err) == model.CauseInFlight
-	if timedOutAtLeader || err != nil && limited.Err() != nil {
+	waitedLong := time.Since(arrived) > refreshqueue.TurnTimeout
+	t, err := r.token(ctx, shard, ref, minTTL)
+	if waitedLong && model.CauseOf(err) == model.CauseInFlight { // The provider may have had too little time.
 		r.cfg.Overloaded.Add(1)
 		return t, errTurnTooLate
 	}

@@ -2,6 +2,7 @@ package route_test
 
 import (
 	"errors"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -66,15 +67,18 @@ func TestTheWaitAtTheGateCountsTowardsTheTimeout(t *testing.T) {
 		h.answerAfter(model.RefreshWaitTimeout+refreshqueue.TurnTimeout, nil)
 		h.saturatedUntil = time.Now().Add(time.Hour)
 		begun := time.Now()
+		var refused atomic.Int64
 		h.askForAccounts(callers, func(err error) {
-			isRefusedInTime := errors.Is(err, model.ErrOverloaded) && time.Since(begun) <= model.RefreshWaitTimeout
-			if err != nil && !isRefusedInTime {
+			if errors.Is(err, model.ErrOverloaded) {
+				refused.Add(1)
+			}
+			if err == nil || time.Since(begun) > longestWait {
 				t.Errorf("after %v: %v", time.Since(begun), err)
 			}
 		})
 		h.callers.Wait()
-		if served := callers - int(h.refusals.Load()); served != h.letIn()+h.gate.Limit() {
-			t.Errorf("%d callers were served, want only those who waited at most one turn", served)
+		if blamed := callers - int(refused.Load()); blamed != h.letIn()+h.gate.Limit() || refused.Load() != h.refusals.Load() {
+			t.Errorf("%d callers were told that the provider is slow, want only those who waited at most one turn", blamed)
 		}
 		if forwarded := h.leader.count("token"); forwarded > callers/2 {
 			t.Errorf("%d requests were forwarded", forwarded)

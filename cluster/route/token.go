@@ -45,6 +45,7 @@ func (r *Router) token(ctx context.Context, shard int, ref model.Ref, minTTL tim
 			r.counters.TokensAsLeader.Add(1)
 			return t, err
 		}
+		ctx = refreshqueue.WithoutDeadline(ctx)
 	} else if r.cfg.Leased != nil {
 		if t, ok := r.cfg.Leased.Token(ctx, shard, ref, minTTL); ok {
 			r.counters.TokensLeased.Add(1)
@@ -90,7 +91,7 @@ func (r *Router) forwardToken(ctx context.Context, shard int, ref model.Ref, min
 	<-replicasAsked
 	if ctx.Err() == nil && q.impatient {
 		q.impatient = false
-		return ask(ctx, r, q)
+		return ask(refreshqueue.WithoutDeadline(ctx), r, q)
 	}
 	if context.Cause(ctx) != errReach {
 		return t, err

@@ -36,6 +36,7 @@ func (l *leasedReplica) SeemsExpired(_ int, ref model.Ref, _ time.Duration) (int
 // herd is callers of one expired token at n1, which reaches the leader n2 over a real stream.
 type herd struct {
 	t       *testing.T
+	cluster *cluster
 	leader  *member
 	replica leasedReplica
 	router  *route.Router
@@ -49,11 +50,11 @@ type herd struct {
 
 func newHerd(t *testing.T) *herd {
 	c := newCluster(t)
-	h := &herd{t: t, leader: c.nodes["n2"]}
+	h := &herd{t: t, cluster: c, leader: c.nodes["n2"]}
 	h.gate = refreshqueue.NewGate(1, func() time.Duration { return time.Until(h.saturatedUntil) })
 	h.router = route.New(route.Config{
 		Self: "n1", Shards: 1, ShardOf: func(model.Ref) int { return 0 }, Local: c.nodes["n1"].node, Peers: c.nodes["n1"].peers,
-		Leader: ledByN2, Leased: &h.replica, Overloaded: &h.refusals, Gate: h.gate,
+		Leader: c.knows, Leased: &h.replica, Overloaded: &h.refusals, Gate: h.gate,
 		Replicas:     func(int) []string { return []string{"n1", "n2"} },
 		LocalReplica: func(int) bool { return true },
 	})
@@ -164,7 +165,7 @@ func TestASlowProviderIsNotCalledOverload(t *testing.T) {
 		begun := time.Now()
 		h.ask(t.Context(), 10, model.ErrProviderUnavailable)
 		h.callers.Wait()
-		if took := time.Since(begun); took > model.RefreshWaitTimeout {
+		if took := time.Since(begun); took > longestWait {
 			t.Errorf("the later callers waited for %v", took)
 		}
 	})
@@ -181,22 +182,6 @@ func TestARefusalForOverloadIsSharedUnlessTheTokenIsValidByThen(t *testing.T) {
 			h.callers.Wait()
 		})
 	}
-}
-
-// Up to 1.2.0, a leader blames the provider whenever a request's own time ends, as the one of this test does.
-func TestALateCallerGetsTheCauseOfTheFirst(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		h := newHerd(t)
-		h.answerAfter(model.RefreshWaitTimeout, model.CauseQueued.Refusal(model.ScopeIntegration, time.Second, ""))
-		h.ask(t.Context(), 1, model.ErrProviderUnavailable)
-		time.Sleep(time.Second)
-		h.answerAfter(time.Minute, nil)
-		_, err := h.router.Token(t.Context(), crm, 0)
-		if why, ok := errors.AsType[*model.Unavailable](err); !ok || why.Cause != model.CauseQueued {
-			t.Error(err)
-		}
-		h.callers.Wait()
-	})
 }
 
 func TestTimeoutsAtASlowProviderDoNotThrottleOtherAccounts(t *testing.T) {

@@ -13,8 +13,9 @@ import (
 // maxQueuedRefreshes bounds the accounts whose callers queue for one other node.
 const maxQueuedRefreshes = 1 << 16
 
-// answerGrace lets callers who arrived together with the first one learn why its request has timed out.
-const answerGrace = 200 * time.Millisecond
+// answerGrace is added to the time that a caller has left. A caller who has used up its time in a queue still gets a
+// token that is valid by then, and one who has not queued gets the whole wait at the leader.
+const answerGrace = 100 * time.Millisecond
 
 var errNoTurn = model.CauseOverloaded.Refusal(model.ScopeNode, time.Second, "too many requests wait for refreshes at the account's node")
 
@@ -25,8 +26,8 @@ type expiredToken struct {
 }
 
 // TokenAfterRefresh asks a node for a token that needs a refresh, which may take seconds. Only one request for
-// each account waits at that node, and if too many accounts do, further ones queue here. Waiting here counts towards
-// [model.RefreshWaitTimeout].
+// each account waits at that node, and if too many accounts do, further ones queue here. The node gets
+// the time that is left until the caller's [refreshqueue.Deadline].
 //
 // The account's other callers send their own requests afterwards. They cannot share the first one's token, which
 // may have been read before they arrived (I10).
@@ -38,36 +39,23 @@ func (p *Peers) TokenAfterRefresh(ctx context.Context, node, integration string,
 	if c.refreshing.Len() >= maxQueuedRefreshes {
 		return model.Token{}, errNoTurn
 	}
+	ctx, deadline := refreshqueue.WithDeadline(ctx)
 	party := refreshqueue.Party{Integration: integration, Tenant: ref.Tenant}
-	deadline := time.Now().Add(model.RefreshWaitTimeout)
-	waiting, stopWaiting := context.WithDeadline(ctx, deadline.Add(answerGrace))
-	turn, err := c.refreshing.Wait(waiting, party, expiredToken{ref, minTTL}, mayWaitForRefresh)
-	stopWaiting()
-
-	limited, cancel := context.WithDeadline(ctx, deadline)
-	defer cancel()
-	hasShared := turn == nil
-	timeoutErr := timeoutError(turn, err)
-	asking := limited
-	switch {
-	case turn != nil && !turn.Waited:
-		asking = ctx // The node times the request out itself, and knows the cause.
-	case err != nil && !refreshqueue.IsRefusal(err):
-		// The other caller has got no token, so this request may have to wait at the node too.
-		turn, err = c.refreshing.Wait(limited, party, nil, mayWaitForRefresh)
+	turn, err := c.refreshing.Wait(ctx, party, expiredToken{ref, minTTL}, mayWaitForRefresh)
+	if otherCallerFailed := err != nil && !refreshqueue.IsRefusal(err); otherCallerFailed {
+		switch {
+		case time.Until(deadline) > answerGrace: // This request may have to wait at the node too.
+			turn, err = c.refreshing.Wait(ctx, party, nil, mayWaitForRefresh)
+		case model.CauseOf(err) == "": // It was no timeout, and may not apply to this caller.
+			err = nil
+		}
 	}
 
 	var t model.Token
-	if asking.Err() != nil {
-		err = fmt.Errorf("node %s: %w: %w", node, exchange.ErrNotSent, context.Cause(asking))
+	if ctx.Err() != nil {
+		err = fmt.Errorf("node %s: %w: %w", node, exchange.ErrNotSent, context.Cause(ctx))
 	} else if err == nil {
-		t, err = p.At(node).Token(asking, ref, minTTL)
-	}
-	// The router would send an unanswered request again. And up to 1.2.0, a node blames the provider for every timeout.
-	timedOutAtNode := time.Until(deadline) < answerGrace && model.CauseOf(err) == model.CauseInFlight
-	isTimeout := asking.Err() != nil || hasShared && timedOutAtNode
-	if err != nil && isTimeout && ctx.Err() == nil {
-		err = timeoutErr
+		t, err = p.At(node).Token(ctx, ref, minTTL)
 	}
 	if turn != nil {
 		turn.End(err)
@@ -75,13 +63,11 @@ func (p *Peers) TokenAfterRefresh(ctx context.Context, node, integration string,
 	return t, err
 }
 
-// timeoutError returns the error for a caller whose time ends after its wait in the queue had the given result.
-func timeoutError(turn *refreshqueue.Turn, waitErr error) error {
-	if turn != nil {
-		return errNoTurn
+// timeAtNode returns when another node shall give a request up. Zero means at the end of the request's context.
+func timeAtNode(ctx context.Context) time.Time {
+	deadline, ok := refreshqueue.Deadline(ctx)
+	if !ok {
+		return time.Time{}
 	}
-	if model.CauseOf(waitErr) != "" {
-		return waitErr
-	}
-	return model.WaitTimedOut()
+	return time.Now().Add(max(0, time.Until(deadline)) + answerGrace)
 }

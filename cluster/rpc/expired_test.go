@@ -56,7 +56,7 @@ func TestRequestsForExpiredTokensWaitApart(t *testing.T) {
 				t.Errorf("a valid token took %v: %v", time.Since(begun), err)
 			}
 			all.Wait()
-			if took := time.Since(begun); served.Load() != want || took > model.RefreshWaitTimeout {
+			if took := time.Since(begun); served.Load() != want || took > model.RefreshWaitTimeout+time.Second/10 {
 				t.Errorf("refreshes of %v: %d callers got a token, want %d; the last waited for %v", takes, served.Load(), want, took)
 			}
 		})

@@ -6,6 +6,7 @@ import (
 	"net"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/grantd/grantd/internal/refreshqueue"
 	"github.com/grantd/grantd/internal/telemetry/tracing"
@@ -134,6 +135,7 @@ func (p *Peers) send(ctx context.Context, node string, req *rpcpb.Request) (*rpc
 	if c == nil {
 		return nil, errPeersClosed
 	}
+	var giveUpAt time.Time
 	if k, _ := kindOf(req); k.waits {
 		select {
 		case c.waiting <- struct{}{}:
@@ -141,10 +143,11 @@ func (p *Peers) send(ctx context.Context, node string, req *rpcpb.Request) (*rpc
 		case <-ctx.Done():
 			return nil, fmt.Errorf("node %s: %w: %w", node, exchange.ErrNotSent, context.Cause(ctx))
 		}
+		giveUpAt = timeAtNode(ctx)
 	}
 	ctx, span := traceAsking(ctx, node, req)
 	defer span.End()
-	m, err := c.Do(ctx, req)
+	m, err := c.DoUntil(ctx, req, giveUpAt)
 	if err != nil {
 		tracing.Fail(span, "not_answered")
 		return nil, fmt.Errorf("node %s: %w", node, err)

@@ -12,7 +12,7 @@ type Wait struct {
 	Until time.Time
 }
 
-// RefreshWaitTimeout is how long a caller waits for a refresh. The provider may take much longer. The
+// RefreshWaitTimeout is how long a caller waits for a refresh, in all queues together. The provider may take much longer. The
 // request goes on then, because its answer may hold the only refresh token, and the caller
 // can ask again.
 const RefreshWaitTimeout = 10 * time.Second

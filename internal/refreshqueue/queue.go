@@ -2,7 +2,8 @@
 //
 // Integrations and tenants take turns: see shares.go. A tenant's callers are served in the order of their arrival,
 // and those of one account share a turn. A waiting caller does no work. If the queue moves too slowly to serve a
-// caller in time, it refuses the caller early: see review.go. DESIGN.md lists all queues that a caller can meet.
+// caller in time, it refuses the caller early: see review.go. All waits of a caller share one deadline: see deadline.go.
+// DESIGN.md lists all queues that a caller can meet.
 package refreshqueue
 
 import (
@@ -46,10 +47,8 @@ type group struct {
 
 // Turn is the right to do the work of a group of callers.
 type Turn struct {
-	// Waited is false if the turn began at once.
-	Waited bool
-	queue  *Queue
-	group  *group
+	queue *Queue
+	group *group
 }
 
 // Len returns how many groups of callers wait for their turn.
@@ -58,26 +57,41 @@ func (q *Queue) Len() int { return int(q.length.Load()) }
 // Wait waits for one of limit turns, or for one of the reserve. Of the callers with the same key, one gets the turn,
 // and must end it. The others get no turn, and the error with which it has ended. A nil key is shared with nobody.
 //
-// A caller whose turn does not come in time gets [model.ErrOverloaded]. A caller whose context ends during
-// another caller's turn gets the context's error.
+// A caller whose turn does not come before its [Deadline] gets [model.ErrOverloaded]. Once another caller has the turn,
+// only the end of that turn or of the context ends the wait.
 func (q *Queue) Wait(ctx context.Context, party Party, key any, limit int) (*Turn, error) {
 	if ctx.Err() != nil {
 		return nil, refusal(0)
 	}
-	g := q.join(ctx, party, key, limit)
+	ctx, deadline := WithDeadline(ctx)
+	g := q.join(party, key, limit, usefulUntil(ctx, deadline))
 	select {
 	case <-g.turn:
 		return &Turn{queue: q, group: g}, nil
 	default:
 	}
-	select {
-	case <-g.turn:
-		return &Turn{Waited: true, queue: q, group: g}, nil
-	case <-g.done:
-		return nil, g.err
-	case <-ctx.Done():
-		return nil, q.leave(g, ctx.Err())
+	timeout := time.NewTimer(time.Until(deadline))
+	defer timeout.Stop()
+	for {
+		select {
+		case <-g.turn:
+			return &Turn{queue: q, group: g}, nil
+		case <-g.done:
+			return nil, g.err
+		case <-timeout.C:
+			if q.isQueued(g) {
+				return nil, q.leave(g, refusal(0))
+			}
+		case <-ctx.Done():
+			return nil, q.leave(g, ctx.Err())
+		}
 	}
+}
+
+func (q *Queue) isQueued(g *group) bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return g.element != nil
 }
 
 // End ends the turn with the result of its work. Later calls do nothing.
@@ -92,9 +106,8 @@ func (t *Turn) End(err error) {
 }
 
 // join adds a caller to the group of its key, or to a new group.
-func (q *Queue) join(ctx context.Context, party Party, key any, limit int) *group {
+func (q *Queue) join(party Party, key any, limit int, deadline time.Time) *group {
 	now := time.Now()
-	deadline := usefulUntil(ctx, now)
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	g := q.groups[key]
@@ -127,8 +140,8 @@ func (q *Queue) add(party Party, key any, now time.Time) *group {
 	return g
 }
 
-// leave removes a caller whose context has ended, and returns the caller's error.
-func (q *Queue) leave(g *group, contextErr error) error {
+// leave removes a caller whose time has ended, and returns the caller's error.
+func (q *Queue) leave(g *group, cause error) error {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	g.callers--
@@ -136,13 +149,13 @@ func (q *Queue) leave(g *group, contextErr error) error {
 	hasUnusedTurn := len(g.turn) > 0
 	switch {
 	case !isQueued && !hasUnusedTurn:
-		return contextErr
+		return cause
 	case g.callers > 0:
 	case isQueued:
 		q.unlink(g)
-		q.finish(g, contextErr)
+		q.finish(g, cause)
 	default:
-		q.endTurn(g, contextErr)
+		q.endTurn(g, cause)
 	}
 	return refusal(0)
 }

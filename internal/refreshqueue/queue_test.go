@@ -189,8 +189,8 @@ func TestCallersWhoHangUpNeitherLeakNorAddTurns(t *testing.T) {
 			}
 			callers.Wait()
 			for account := range 8 {
-				turn, err := q.Wait(t.Context(), alone, account, 1) // This would block after a leak.
-				if turn == nil || turn.Waited {
+				turn, err := q.Wait(t.Context(), alone, account, 1) // This would time out after a leak.
+				if turn == nil {
 					t.Fatalf("seed %d: turn %+v, error %v", seed, turn, err)
 				}
 				turn.End(nil)

@@ -37,10 +37,11 @@ const (
 )
 
 // usefulUntil returns by when a caller who arrives now needs its turn.
-func usefulUntil(ctx context.Context, now time.Time) time.Time {
-	left := model.RefreshWaitTimeout
-	if deadline, ok := ctx.Deadline(); ok {
-		left = min(left, deadline.Sub(now))
+func usefulUntil(ctx context.Context, deadline time.Time) time.Time {
+	now := time.Now()
+	left := deadline.Sub(now)
+	if end, ok := ctx.Deadline(); ok {
+		left = min(left, end.Sub(now))
 	}
 	return now.Add(min(maxWait, left-left/reserveDivisor))
 }

@@ -103,6 +103,12 @@ func NewClient(cfg ClientConfig) *Client {
 // sets id and time-out and owns the request from then on. Its own errors wrap
 // ErrNotSent or ErrLost and the cause.
 func (c *Client) Do(ctx context.Context, req *rpcpb.Request) (*rpcpb.Response, error) {
+	return c.DoUntil(ctx, req, time.Time{})
+}
+
+// DoUntil is like Do, but the server gives the request up at a time, unless that is zero or ctx ends earlier. The
+// client waits for the server's answer until ctx ends.
+func (c *Client) DoUntil(ctx context.Context, req *rpcpb.Request, giveUpAt time.Time) (*rpcpb.Response, error) {
 	if proto.Size(req) > MaxMessage-maxOwnFields {
 		return nil, fmt.Errorf("%w: %w", ErrNotSent, ErrTooLarge)
 	}
@@ -113,8 +119,10 @@ func (c *Client) Do(ctx context.Context, req *rpcpb.Request) (*rpcpb.Response, e
 	case <-c.ctx.Done():
 		return nil, notSent(ErrClosed)
 	}
-	cl := &call{req: req, reply: make(chan result, 1)}
-	cl.deadline, _ = ctx.Deadline()
+	cl := &call{req: req, deadline: giveUpAt, reply: make(chan result, 1)}
+	if end, ok := ctx.Deadline(); ok && (giveUpAt.IsZero() || end.Before(giveUpAt)) {
+		cl.deadline = end
+	}
 	c.queue <- cl
 	select {
 	case r := <-cl.reply:
