@@ -15,13 +15,13 @@
 //	baddays.go    those in which the provider has a bad day
 //	harm.go       what such a day costs
 //	cost.go       processor time and bytes written, and the scenarios that measure them
-//	overload*.go  the scenario that exceeds the capacity: its run, result, medians and output
+//	overload*.go  the scenario that exceeds the capacity: its run, second integration, result, medians and output
 //	expired.go    its accounts, whose tokens stay expired
 //	stream.go     its callers, who ask only once
 //	fleet*.go     the scenario with many accounts and tenants: its phases, stores, callers and output
 //	proxy.go      the same with proxied calls, and the proxies that grantd is compared with
 //	api.go        the API that those calls reach
-//	profiles.go   the nodes' profiles in both
+//	profiles.go   the nodes' profiles in both, and in overload
 //	load.go       callers, and the times that they wait
 //	caller.go     one of them
 //	strategy.go   the strategies

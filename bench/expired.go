@@ -46,7 +46,7 @@ func (t *trial) addExpired(ctx context.Context, count int) error {
 // addResting stops the nodes, writes resting accounts into their stores, and starts them again. An import would
 // take minutes, and the nodes would refresh the imported tokens before anybody asks.
 func (m *nodeManager) addResting(ctx context.Context, grants []worker.Grant) error {
-	template := model.Ref{Tenant: tenant, ID: "template-" + grants[0].Account}
+	template := model.Ref{Tenant: m.name, ID: "template-" + grants[0].Account}
 	if _, err := m.addTemplate(ctx, template); err != nil {
 		return err
 	}
@@ -59,7 +59,7 @@ func (m *nodeManager) addResting(ctx context.Context, grants []worker.Grant) err
 			if number == 0 {
 				return template
 			}
-			return model.Ref{Tenant: tenant, ID: grants[number-1].Account}
+			return model.Ref{Tenant: m.name, ID: grants[number-1].Account}
 		},
 		GrantOf: func(number int) (access, refresh model.Secret) {
 			g := grants[number-1]
@@ -92,7 +92,7 @@ func (m *nodeManager) addTemplate(ctx context.Context, ref model.Ref) (string, e
 	if err != nil {
 		return "", err
 	}
-	if err := importAll(ctx, m.api, slices.All([]wire.NewAccount{accountOf(ref.Tenant, g)})); err != nil {
+	if err := importAll(ctx, m.api, slices.All([]wire.NewAccount{m.accountOf(ref.Tenant, g)})); err != nil {
 		return "", err
 	}
 	_, err = m.api.Token(ctx, ref.String(), 0)

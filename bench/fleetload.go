@@ -104,7 +104,7 @@ func (t *trial) measurePhase(ctx context.Context, load *fleetLoad, next accountC
 		memory = meter.watchMemory(sampling)
 		return nil
 	})
-	observers.Go(func() error { return t.saveProfiles(ctx, step.name) })
+	observers.Go(func() error { return t.saveProfiles(ctx, step.name, t.fleetConfig.Duration) })
 
 	meter.reset()
 	refreshesBefore, _ := t.provider.refreshes()

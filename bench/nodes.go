@@ -33,6 +33,7 @@ const readyTimeout = time.Minute
 // nodeManager runs nodes of grantd.
 type nodeManager struct {
 	env   *environment
+	name  string // of the integration, and of the tenant whose accounts callers ask for
 	key   wire.Secret
 	nodes []*nodeProcess
 	api   *client.Client
@@ -86,7 +87,7 @@ func isBalanced(c wire.Cluster, nodes int) bool {
 }
 
 func startNodes(ctx context.Context, e *environment, count int) (*nodeManager, error) {
-	m := &nodeManager{env: e, key: wire.Secret(rand.Text()), names: make(map[string]string)}
+	m := &nodeManager{env: e, name: integration, key: wire.Secret(rand.Text()), names: make(map[string]string)}
 	err := launch.WriteAdminKey(e.path(), m.key)
 	if err == nil {
 		err = m.configure(ctx, count)
@@ -191,7 +192,7 @@ func (m *nodeManager) register(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	_, err = m.api.PutIntegration(ctx, integration, in)
+	_, err = m.api.PutIntegration(ctx, m.name, in)
 	return err
 }
 
@@ -203,15 +204,15 @@ func (m *nodeManager) add(ctx context.Context, grants []worker.Grant) error {
 	}
 	return importAll(ctx, m.api, func(yield func(int, wire.NewAccount) bool) {
 		for i, g := range grants {
-			if !yield(i, accountOf(cmp.Or(g.Tenant, tenant), g)) {
+			if !yield(i, m.accountOf(cmp.Or(g.Tenant, tenant), g)) {
 				return
 			}
 		}
 	})
 }
 
-func accountOf(owner string, g worker.Grant) wire.NewAccount {
-	return wire.NewAccount{Tenant: owner, ID: g.Account, Integration: integration, Credentials: wire.Credentials{
+func (m *nodeManager) accountOf(owner string, g worker.Grant) wire.NewAccount {
+	return wire.NewAccount{Tenant: owner, ID: g.Account, Integration: m.name, Credentials: wire.Credentials{
 		Type: wire.TypeOAuth2, AccessToken: g.AccessToken, RefreshToken: g.RefreshToken, ExpiresAt: new(wire.At(g.ExpiresAt)),
 	}}
 }
@@ -241,7 +242,7 @@ func (m *nodeManager) caller(number int) caller {
 		return newHTTPCaller(m.addrs(), number, "/v1/accounts/"+name+"/token", "Authorization: Bearer "+m.key+"\r\n", m.env.pause)
 	}
 	if len(m.names) == 0 {
-		return at(tenant + "/" + accountMark)
+		return at(m.name + "/" + accountMark)
 	}
 	return tenantCaller{at(accountMark), m.names}
 }

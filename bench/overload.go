@@ -8,6 +8,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 )
 
 // DefaultPhase is how long the scenario overload offers each load.
@@ -15,13 +17,40 @@ const DefaultPhase = 30 * time.Second
 
 const (
 	maxPhase = 2 * time.Minute
+	// maxProviderDelay leaves a caller some time to queue.
+	maxProviderDelay = 8 * time.Second
 	// validRate is how many callers a second ask for valid tokens beside the others.
 	validRate = 200
 	// capacityCallers ask without a pause to measure the capacity. They keep a strategy busy without overloading it.
 	capacityCallers = 256
+	// slowCapacityCallers do that with a slow provider. They are more than three nodes send to one integration at once.
+	slowCapacityCallers = 1024
 	// expectedCapacity sizes the supply of accounts for that. A faster strategy is measured for a shorter time.
 	expectedCapacity = 2000
 )
+
+// OverloadConfig has the options of the scenario overload, besides the length of its phases.
+type OverloadConfig struct {
+	// ProviderDelay is how long the provider needs for a refresh; 0: as long as in the other scenarios.
+	ProviderDelay time.Duration
+	// SecondIntegration adds callers of another tenant, whose provider is fast.
+	SecondIntegration bool
+}
+
+// Check returns an error unless callers can get tokens with the options.
+func (c OverloadConfig) Check() error {
+	if c.ProviderDelay < 0 || c.ProviderDelay > maxProviderDelay {
+		return fmt.Errorf("bench: a provider delay of %v; up to %v is possible", c.ProviderDelay, maxProviderDelay)
+	}
+	return nil
+}
+
+func (c OverloadConfig) capacityCallers() int {
+	if c.ProviderDelay > answerTime {
+		return slowCapacityCallers
+	}
+	return capacityCallers
+}
 
 // CheckPhase returns an error unless the phases of the scenario overload can have the length.
 func CheckPhase(length time.Duration) error {
@@ -83,16 +112,29 @@ func evenCalls(s span, perSecond float64) []call {
 // have expired tokens, and each gets one caller.
 type overloadRun struct {
 	*trial
-	next int // the first expired account that nobody has asked for
+	next   int                // the first expired account that nobody has asked for
+	second *secondIntegration // may be nil
 }
 
-func (o *overloadRun) run(ctx context.Context) (*waits, error) {
+func (o *overloadRun) run(ctx context.Context) (_ *waits, err error) {
 	o.provider.release()
+	phases := planPhases(o.phase)
+	if delay := o.overloadConfig.ProviderDelay; delay > 0 {
+		if err := o.provider.SetFaults(answersAfter(delay)...); err != nil {
+			return nil, err
+		}
+	}
+	if o.overloadConfig.SecondIntegration {
+		if o.second, err = o.addSecondIntegration(ctx, phases[len(phases)-1].to); err != nil {
+			return nil, err
+		}
+		defer func() { err = errors.Join(err, o.second.trial.provider.end()) }()
+	}
 	capacity, err := o.measureCapacity(ctx)
 	if err != nil {
 		return nil, err
 	}
-	record := &overloadRecord{capacity: capacity, phases: planPhases(o.phase)}
+	record := &overloadRecord{capacity: capacity, phases: phases}
 	for _, p := range record.phases {
 		record.expired = append(record.expired, evenCalls(p.span, p.load*capacity)...)
 	}
@@ -103,7 +145,9 @@ func (o *overloadRun) run(ctx context.Context) (*waits, error) {
 		record.expired[i].account = o.next + i
 	}
 	record.valid = o.validCalls(record.recovery().to)
-	o.offer(ctx, record)
+	if err := o.offer(ctx, record); err != nil {
+		return nil, err
+	}
 	o.overload = record.summary()
 	return record.waits(), nil
 }
@@ -152,7 +196,7 @@ func (o *overloadRun) refreshRate(ctx context.Context, length time.Duration) flo
 	supply := supplyFor(length)
 	var taken, servedInTime atomic.Int64
 	begin := time.Now()
-	all := o.startCallers(capacityCallers, func(c caller, into *waits) {
+	all := o.startCallers(o.overloadConfig.capacityCallers(), func(c caller, into *waits) {
 		for ctx.Err() == nil {
 			number := int(taken.Add(1)) - 1
 			if number >= supply {
@@ -187,7 +231,7 @@ func (o *overloadRun) validCalls(length time.Duration) []call {
 }
 
 // offer sends the calls of a record, and completes it with what happened.
-func (o *overloadRun) offer(ctx context.Context, record *overloadRecord) {
+func (o *overloadRun) offer(ctx context.Context, record *overloadRecord) error {
 	valid := o.newStream(maxValidCallers)
 	expired := o.newStream(maxExpiredCallers())
 	elections := o.countElections(ctx)
@@ -198,8 +242,16 @@ func (o *overloadRun) offer(ctx context.Context, record *overloadRecord) {
 	work.Go(func() { valid.send(ctx, begin, record.valid) })
 	work.Go(func() { expired.send(ctx, begin, record.expired) })
 	work.Go(func() { record.leaderChanges = o.watchLeaders(ctx, begin, record.phases, elections) })
+	if o.second != nil {
+		record.second = o.second.calls
+		work.Go(func() { o.second.send(ctx, begin) })
+	}
+	var profiles errgroup.Group
 	for _, p := range record.phases {
 		o.progress(fmt.Sprintf(", phase %s, %.0f expired tokens a second", p.name, p.load*record.capacity))
+		if p.load > 1 { // A node records one profile at a time, and may be late with it.
+			profiles.Go(func() error { return o.saveProfiles(ctx, p.name, o.phase) })
+		}
 		record.peakMemory = append(record.peakMemory, o.env.meter.peakMemory(ctx, begin.Add(p.to)))
 	}
 	work.Wait()
@@ -210,6 +262,7 @@ func (o *overloadRun) offer(ctx context.Context, record *overloadRecord) {
 			record.refreshed[c.account] = at.Sub(begin)
 		}
 	}
+	return profiles.Wait()
 }
 
 // countElections returns how often a node has become a leader; nil: the strategy does not report that.

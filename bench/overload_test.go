@@ -100,6 +100,30 @@ func TestOverloadMeasuresAKnownQueue(t *testing.T) {
 	})
 }
 
+func TestASecondIntegrationHasItsOwnProviderAndCalls(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it builds and starts grantd; run it without -short")
+	}
+	var got Calls
+	run := func(ctx context.Context, tr *trial) (*waits, error) { // The first provider holds all requests.
+		second, err := tr.addSecondIntegration(ctx, time.Second/2)
+		if err != nil {
+			return nil, err
+		}
+		second.send(ctx, time.Now())
+		got = callsIn(span{0, time.Second}, second.calls)
+		return newWaits(), second.trial.provider.end()
+	}
+	tr := &trial{strategy: Strategy{start: nodes(1)}, scenario: Scenario{run: run}}
+	r, err := tr.run(t.Context(), programs.GrantdBinary(t))
+	if err != nil || r.ProviderRequests != 0 || got.Requests != secondRate/2 || got.Failed != 0 {
+		t.Errorf("%+v with %d requests at the first provider, %v", got, r.ProviderRequests, err)
+	}
+	if _, err := new(trial).addSecondIntegration(t.Context(), time.Second); !errors.Is(err, errOmitted) {
+		t.Errorf("a strategy without nodes: %v", err)
+	}
+}
+
 func TestAFullStreamDoesNotQueue(t *testing.T) {
 	p := testProvider(t)
 	synctest.Test(t, func(t *testing.T) {

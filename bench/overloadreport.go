@@ -22,6 +22,9 @@ func (t Table) overloadRows() []metricRow {
 	for i, p := range t.Results[0].Overload.Phases {
 		rows = append(rows, metricRow{label: fmt.Sprintf("%s, %.0f s", p.Name, p.Seconds)})
 		rows = append(rows, phaseRows(func(r Result) Phase { return r.Overload.Phases[i] })...)
+		if p.Second.Requests > 0 {
+			rows = append(rows, callRows("second integration", func(r Result) Calls { return r.Overload.Phases[i].Second })...)
+		}
 	}
 	return rows
 }

@@ -42,6 +42,8 @@ type Interval struct {
 	// Expired and Valid cover the calls that were due in the interval, whenever they finished.
 	Expired Calls `json:"expired"`
 	Valid   Calls `json:"valid"`
+	// Second covers the calls for the expired tokens of a second integration, if the run has one.
+	Second Calls `json:"second_integration,omitzero"`
 }
 
 // Calls is what one kind of caller experienced.
@@ -61,6 +63,7 @@ type overloadRecord struct {
 	capacity       float64
 	phases         []phasePlan
 	expired, valid []call
+	second         []call
 	refreshed      map[int]time.Duration // when the provider refreshed an account
 	leaderChanges  []*int                // by phase
 	peakMemory     []uint64              // by phase, in bytes
@@ -110,7 +113,7 @@ func (r *overloadRecord) interval(s span) Interval {
 	}
 	expired := callsIn(s, r.expired)
 	return Interval{
-		Start: s.from.Seconds(), Seconds: s.seconds(), Expired: expired, Valid: callsIn(s, r.valid),
+		Start: s.from.Seconds(), Seconds: s.seconds(), Expired: expired, Valid: callsIn(s, r.valid), Second: callsIn(s, r.second),
 		Offered: float64(expired.Requests) / s.seconds(), Refreshes: refreshes / s.seconds(), Delivered: delivered / s.seconds(),
 	}
 }

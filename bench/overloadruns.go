@@ -78,6 +78,7 @@ func combineIntervals(s sample[Interval]) Interval {
 		Delivered: s.value(func(i Interval) float64 { return i.Delivered }),
 		Expired:   combineCalls(partOf(s, func(i Interval) Calls { return i.Expired })),
 		Valid:     combineCalls(partOf(s, func(i Interval) Calls { return i.Valid })),
+		Second:    combineCalls(partOf(s, func(i Interval) Calls { return i.Second })),
 	}
 }
 

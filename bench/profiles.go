@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strconv"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 )
@@ -19,12 +20,12 @@ const maxProfileSeconds = 25
 var unsafeInFileName = regexp.MustCompile(`[^\w.]+`)
 
 // saveProfiles saves each node's processor profile of a phase that begins now, and then its heap profile.
-func (t *trial) saveProfiles(ctx context.Context, phase string) error {
+func (t *trial) saveProfiles(ctx context.Context, phase string, length time.Duration) error {
 	m, hasNodes := t.manager.(*nodeManager)
 	if !hasNodes || t.fleetConfig.Profiles == "" {
 		return nil
 	}
-	seconds := min(max(1, int(t.fleetConfig.Duration.Seconds())), maxProfileSeconds)
+	seconds := min(max(1, int(length.Seconds())), maxProfileSeconds)
 	var all errgroup.Group
 	for _, n := range m.nodes {
 		name := fmt.Sprintf("%s-%d-%s-%s-run%d-%s", t.scenario.Name, len(t.accounts), t.strategy.Name, phase, t.runNumber, n.Name)

@@ -34,8 +34,9 @@ type Config struct {
 	// TokenBytes is the length of access tokens and refresh tokens, if they are to be longer than the provider's usual ones.
 	TokenBytes int
 	// Phase is how long the scenario overload offers each load; 0: [DefaultPhase].
-	Phase time.Duration
-	Fleet FleetConfig
+	Phase    time.Duration
+	Overload OverloadConfig
+	Fleet    FleetConfig
 	// Progress, if set, is called with the progress. Finished, if set, is called with each table when it
 	// is complete. Both are called from the goroutine of [Run].
 	Progress func(Progress)
@@ -68,7 +69,7 @@ func Run(ctx context.Context, c Config) (*Report, error) {
 		return nil, err
 	}
 	c.Phase = cmp.Or(c.Phase, DefaultPhase)
-	if err := CheckPhase(c.Phase); err != nil {
+	if err := errors.Join(CheckPhase(c.Phase), c.Overload.Check()); err != nil {
 		return nil, err
 	}
 	c.Fleet = c.Fleet.withDefaults()
@@ -158,7 +159,7 @@ func (r *runner) runTrial(ctx context.Context, s *Scenario, strategy Strategy, r
 	for attempt := 1; ; attempt++ {
 		t := &trial{
 			strategy: strategy, scenario: *s, kills: r.Kills, tokenBytes: cmp.Or(r.TokenBytes, s.tokenBytes), phase: r.Phase,
-			fleetConfig: r.Fleet, runNumber: run + 1, progress: progress, mayRestart: attempt < importAttempts,
+			overloadConfig: r.Overload, fleetConfig: r.Fleet, runNumber: run + 1, progress: progress, mayRestart: attempt < importAttempts,
 		}
 		result, err := t.run(ctx, r.Program)
 		slow, missedWindow := errors.AsType[slowImportError](err)

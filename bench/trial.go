@@ -19,14 +19,15 @@ var errOmitted = errors.New("the scenario does not apply")
 
 // trial is one strategy in one scenario.
 type trial struct {
-	strategy    Strategy
-	scenario    Scenario
-	kills       int
-	tokenBytes  int
-	phase       time.Duration // see [Config]
-	fleetConfig FleetConfig
-	runNumber   int // from 1
-	progress    func(detail string)
+	strategy       Strategy
+	scenario       Scenario
+	kills          int
+	tokenBytes     int
+	phase          time.Duration // see [Config]
+	overloadConfig OverloadConfig
+	fleetConfig    FleetConfig
+	runNumber      int // from 1
+	progress       func(detail string)
 	// mayRestart lets the trial fail with a [slowImportError] instead of beginning late.
 	mayRestart bool
 

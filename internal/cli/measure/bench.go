@@ -2,6 +2,7 @@ package measure
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -29,6 +30,7 @@ type benchFlags struct {
 	kills, runs           int
 	tokenBytes            int
 	phase                 time.Duration
+	overload              bench.OverloadConfig
 	accounts, profiles    string
 	duration, warmUp      time.Duration
 	plots, json, markdown string
@@ -78,10 +80,12 @@ To measure another token manager too, start it, and give --url or --command. In 
 			fs.IntVar(&o.runs, "runs", 1, "`number` of times that each strategy runs in each scenario")
 			fs.IntVar(&o.tokenBytes, "token-bytes", 0, "pad access tokens and refresh tokens to this `length`")
 			flags.Duration(fs, &o.phase, "phase", bench.DefaultPhase, "`time` for which the scenario overload offers each load")
+			flags.Duration(fs, &o.overload.ProviderDelay, "provider-delay", 0, "`time` that the provider of the scenario overload needs for a refresh, up to 8s (default: 20ms)")
+			fs.BoolVar(&o.overload.SecondIntegration, "second-integration", false, "in the scenario overload, also ask for 20 expired tokens a second of another tenant, whose provider is fast")
 			fs.StringVar(&o.accounts, "accounts", strconv.Itoa(bench.DefaultFleetAccounts), "`numbers` of accounts in the scenarios fleet and proxy, from 1000 to 1000000, separated by commas")
 			flags.Duration(fs, &o.duration, "duration", bench.DefaultFleetDuration, "longest `time` of each measured phase of fleet and proxy")
 			flags.Duration(fs, &o.warmUp, "warm-up", bench.DefaultFleetDuration, "longest `time` for which fleet and proxy use further accounts before they measure repeated calls")
-			fs.StringVar(&o.profiles, "profiles", "", "write the nodes' processor and heap profiles of each phase of fleet and proxy into a `folder`")
+			fs.StringVar(&o.profiles, "profiles", "", "write the nodes' processor and heap profiles of each phase of fleet and proxy, and of the highest load of overload, into a `folder`")
 			fs.StringVar(&o.markdown, "markdown", "", "write the main figures as Markdown tables to a `file`")
 			fs.StringVar(&o.plots, "plots", "", "write plots as SVG and PNG into a `folder`")
 			fs.StringVar(&o.json, "json", "", "write all figures to a `file`")
@@ -118,7 +122,7 @@ func optInMark(optIn bool) string {
 
 // config returns the benchmark that the flags describe, without another token manager.
 func (o *benchFlags) config() (c bench.Config, err error) {
-	c = bench.Config{Kills: o.kills, Runs: o.runs, TokenBytes: o.tokenBytes, Phase: o.phase}
+	c = bench.Config{Kills: o.kills, Runs: o.runs, TokenBytes: o.tokenBytes, Phase: o.phase, Overload: o.overload}
 	builds, err := otherBuilds(o.strategies)
 	if err != nil {
 		return c, err
@@ -189,7 +193,7 @@ func (o *benchFlags) run(ctx context.Context, in *command.Input) error {
 	if o.runs < 1 {
 		return command.Usagef("--runs must be at least 1")
 	}
-	if err := bench.CheckPhase(o.phase); err != nil {
+	if err := cmp.Or(bench.CheckPhase(o.phase), o.overload.Check()); err != nil {
 		return command.Usagef("%v", err)
 	}
 	c, err := o.config()

@@ -98,6 +98,12 @@ func TestBenchRefusesImpossiblePhases(t *testing.T) {
 	}
 }
 
+func TestBenchRefusesAProviderThatNoCallerCouldWaitFor(t *testing.T) {
+	if r := benchFailing("--provider-delay", "9s"); r.Code != 2 || !strings.Contains(r.Stderr, "up to 8s") {
+		t.Errorf("%+v", r)
+	}
+}
+
 func TestBenchRunsAStrategyWithAnotherBuild(t *testing.T) {
 	t.Chdir(t.TempDir())
 	if err := os.WriteFile("old", nil, 0o755); err != nil {
