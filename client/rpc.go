@@ -295,6 +295,7 @@ func callFailuresOf(c *rpcpb.Calls) (all []wire.CallFailure) {
 		all = append(all, wire.CallFailure{
 			Status: int(f.GetStatus()), Code: f.GetCode(), RequestID: f.GetRequestId(), Count: f.GetCount(),
 			FirstAt: at(f.GetFirstAt()), LastAt: at(f.GetLastAt()), EndedAt: at(f.GetEndedAt()),
+			Method: f.GetMethod(), Tool: f.GetTool(), GrantdRequestID: f.GetGrantdRequestId(),
 		})
 	}
 	return all

@@ -151,6 +151,7 @@ func randomAccount(rng *rand.Rand, r model.Ref) model.Account {
 			Failures: []model.CallFailure{{
 				Status: 403, Code: "quota", RequestID: "r-1", Count: 4, FirstAt: a.CreatedAt, LastAt: a.UpdatedAt, EndedAt: a.Credential.ExpiresAt,
 				Suspicion: model.SuspicionBlamed, Fault: model.FaultAccess, Noted: true,
+				LastCall: model.FailedCall{Method: "POST", Tool: "create_issue", RequestID: "g-1"},
 			}, {}},
 		}
 	}

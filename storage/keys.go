@@ -143,6 +143,8 @@ func indexEnd(group uint16) []byte { return prefixEnd(appendGroup(nil, tagIndex,
 //	r | time | tenant 0x00 id 0x00 revocation
 //	                               grant to be revoked, and when that is tried
 //	g | grant id | tenant 0x00 id  an active account that holds the grant
+//	y                              guard of the days of use
+//	y | hash of an account         the day of its last use
 //	u                              head of the audit log
 //	u | number                     record of the audit log
 //	u 0x02                         the last removal from the audit log
@@ -174,6 +176,7 @@ const (
 	tagRevoke   = 'r'
 	tagGrant    = 'g'
 	tagAudit    = 'u'
+	tagUse      = 'y'
 
 	subStanding  = 0x01
 	subOpen      = 0x02

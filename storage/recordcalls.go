@@ -18,6 +18,9 @@ func (m *message) calls(c *model.Calls) {
 		m.number(8, uint64(f.Suspicion))
 		m.flag(9, f.Noted)
 		m.number(10, uint64(f.Fault))
+		m.text(11, f.LastCall.Method)
+		m.text(12, f.LastCall.Tool)
+		m.text(13, f.LastCall.RequestID)
 		m.close(failure)
 	}
 	m.number(2, c.InARow)
@@ -46,6 +49,7 @@ func decodeCalls(p *storagepb.CallsRecord, state model.State) *model.Calls {
 			Status: int(f.Status), Code: f.Code, RequestID: f.RequestId, Count: f.Count,
 			FirstAt: moment(f.FirstAt), LastAt: moment(f.LastAt), EndedAt: moment(f.EndedAt),
 			Suspicion: model.Suspicion(f.Suspicion), Noted: f.Noted, Fault: model.Fault(f.Fault),
+			LastCall: model.FailedCall{Method: f.Method, Tool: f.Tool, RequestID: f.GrantdRequestId},
 		})
 	}
 	return c

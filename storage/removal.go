@@ -7,15 +7,15 @@ import (
 )
 
 // encodeRemoval returns the batch that deletes an account: its record, its entries in the
-// schedule and among the holders of its grants, and its history. The lines are deleted one by
-// one: a range tombstone for each account would slow down every later reader.
+// schedule and among the holders of its grants, its day of use and its history. The lines are
+// deleted one by one: a range tombstone for each account would slow down every later reader.
 func encodeRemoval(c *model.Change) ([]byte, error) {
 	if c.Before == nil || c.Expect == 0 || c.Before.Ref != c.Ref {
 		return nil, fmt.Errorf("%w: %s: only an account that was read can be removed", ErrBadChange, c.Ref)
 	}
 	before := c.Before
 	key := accountKey(c.Ref)
-	b := Batch{Checks: []Check{{Key: key, Revision: c.Expect}}, Deletes: [][]byte{key}}
+	b := Batch{Checks: []Check{{Key: key, Revision: c.Expect}}, Deletes: [][]byte{key, useKey(before)}, Puts: []Put{{Key: useGuardKey}}}
 	if !before.Schedule.NextRefreshAt.IsZero() {
 		b.Deletes = append(b.Deletes, scheduleKey(before.Schedule.NextRefreshAt, c.Ref))
 	}

@@ -146,6 +146,17 @@ type Account struct {
 	Replica bool `json:"replica,omitempty" schema:"true"`
 
 	Revocations *AccountRevocations `json:"revocations,omitempty"` // only from the HTTP call that gets a single account
+	Use         *AccountUse         `json:"use,omitempty"`         // only from the HTTP call that gets a single account
+}
+
+// AccountUse says when an account was last used, which means that a caller got its credential, or sent a request
+// through the proxy or the MCP gateway. grantd cannot see the calls that an application sends directly to the
+// provider. Only the call that gets a single account returns this object, and only to keys with `accounts:read`.
+// It is absent if it could not be read.
+type AccountUse struct {
+	// The last day (UTC) with a recorded use. It is absent if no use is recorded. That does not prove that the
+	// account is unused, because versions before 1.4.0 record none.
+	LastDay string `json:"last_day,omitempty" format:"date"`
 }
 
 // CallFailure is a period in which calls to the provider's API failed with one status and one error code.
@@ -157,6 +168,12 @@ type CallFailure struct {
 	Code string `json:"code,omitempty"`
 	// The provider's id for the latest of these calls that had one.
 	RequestID string `json:"request_id,omitempty"`
+	// The HTTP method of the latest call. It is absent if a version before 1.4.0 has recorded the period.
+	Method string `json:"method,omitempty"`
+	// The name of the MCP tool, if the latest call was for one. It is the caller's text, cut to 128 bytes.
+	Tool string `json:"tool,omitempty"`
+	// grantd's own id for the latest call, which its caller got in the header `X-Request-Id`.
+	GrantdRequestID string `json:"grantd_request_id,omitempty"`
 	// The number of calls that failed.
 	Count uint64 `json:"count" minimum:"1"`
 	// When the first call failed.

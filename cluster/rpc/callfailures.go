@@ -45,6 +45,7 @@ func toCallFailure(f model.CallFailure) *rpcpb.CallFailure {
 	return &rpcpb.CallFailure{
 		Status: uint32(f.Status), Code: f.Code, RequestId: f.RequestID, Count: f.Count,
 		FirstAt: toTime(f.FirstAt), LastAt: toTime(f.LastAt), EndedAt: toTime(f.EndedAt), Suspicion: uint32(f.Suspicion), Fault: uint32(f.Fault),
+		Method: f.LastCall.Method, Tool: f.LastCall.Tool, GrantdRequestId: f.LastCall.RequestID,
 	}
 }
 
@@ -53,5 +54,6 @@ func fromCallFailure(f *rpcpb.CallFailure) model.CallFailure {
 		Status: int(f.GetStatus()), Code: f.GetCode(), RequestID: f.GetRequestId(), Count: f.GetCount(),
 		FirstAt: fromTime(f.GetFirstAt()), LastAt: fromTime(f.GetLastAt()), EndedAt: fromTime(f.GetEndedAt()),
 		Suspicion: model.Suspicion(f.GetSuspicion()), Fault: model.Fault(f.GetFault()),
+		LastCall: model.FailedCall{Method: f.GetMethod(), Tool: f.GetTool(), RequestID: f.GetGrantdRequestId()},
 	}
 }

@@ -227,6 +227,9 @@ var kinds = map[reflect.Type]kind{
 	reflect.TypeFor[*rpcpb.Request_OrganisationUsers](): question(OrganisationUsers, "exported"),
 	reflect.TypeFor[*rpcpb.Request_Fitness]():           question(Fitness, "fitness"),
 
+	reflect.TypeFor[*rpcpb.Request_SaveUses](): question(SaveUses, "audit"),
+	reflect.TypeFor[*rpcpb.Request_LastUse]():  question(LastUse, "audit"),
+
 	reflect.TypeFor[*rpcpb.Request_LedShards](): {service: caller.ledShards, unmetered: true},
 	reflect.TypeFor[*rpcpb.Request_Forwarded](): {waits: true}, // The server unwraps it; see forward.go.
 }

@@ -38,6 +38,9 @@ const (
 
 	OrganisationUsers Topic = "organisation_users"
 	Fitness           Topic = "fitness"
+
+	SaveUses Topic = "save_uses"
+	LastUse  Topic = "last_use"
 )
 
 // Answerer answers the questions of other nodes about one topic. The group is 0 if the

@@ -142,7 +142,10 @@ func sample() model.AccountView {
 		Variables: map[string]string{"shop": "acme"}, Facts: map[string]string{"realm_id": "7"},
 		Usability: &model.Usability{Mark: model.Unusable{Cause: model.UnusableTokenRefused, Remedy: model.RemedyReconnect, Resource: "urn:mail", Since: noon}},
 		Calls: &model.Calls{InARow: 3, Since: noon, SucceededAt: noon.Add(9), Failures: []model.CallFailure{
-			{Status: 403, Code: "quota", RequestID: "r-1", Count: 4, FirstAt: noon, LastAt: noon.Add(1), EndedAt: noon.Add(2), Suspicion: model.SuspicionBlamed, Fault: model.FaultAccess},
+			{
+				Status: 403, Code: "quota", RequestID: "r-1", Count: 4, FirstAt: noon, LastAt: noon.Add(1), EndedAt: noon.Add(2), Suspicion: model.SuspicionBlamed, Fault: model.FaultAccess,
+				LastCall: model.FailedCall{Method: "POST", Tool: "create_issue", RequestID: "g-1"},
+			},
 		}},
 		Scopes: model.Scopes{Granted: []string{"a", "b"}, Requested: []string{"a", "b", "c"}},
 		Credential: model.SealedCredential{

@@ -37,10 +37,18 @@ type CallFailure struct {
 	RequestID       string // the provider's, of the latest call that had one
 	Count           uint64
 	FirstAt, LastAt time.Time
-	EndedAt         time.Time // of the first success after LastAt; zero: there was none
-	Suspicion       Suspicion // of the latest call
-	Fault           Fault     // of the latest call
-	Noted           bool      // whether the history names the period
+	EndedAt         time.Time  // of the first success after LastAt; zero: there was none
+	Suspicion       Suspicion  // of the latest call
+	Fault           Fault      // of the latest call
+	Noted           bool       // whether the history names the period
+	LastCall        FailedCall // zero if an earlier version has seen or stored that call
+}
+
+// FailedCall names a call, so that its caller can find it. It has no part of the path.
+type FailedCall struct {
+	Method    string // of HTTP
+	Tool      string // empty unless a tool of an MCP server was called
+	RequestID string // grantd's own
 }
 
 // Suspicion is how much a failed call that is no refusal speaks against its credential.
@@ -193,6 +201,7 @@ func (f *CallFailure) extend(other CallFailure) {
 		f.EndedAt = other.EndedAt
 		f.Suspicion = other.Suspicion
 		f.Fault = other.Fault
+		f.LastCall = other.LastCall
 		f.RequestID = cmp.Or(other.RequestID, f.RequestID)
 	}
 }

@@ -245,7 +245,7 @@ func BenchmarkFreshTokenOverHTTP(b *testing.B) {
 func (x *bench) api(log httpapi.Audit) http.Handler {
 	n := &Node{core: x.core}
 	return httpapi.New(httpapi.Deps{
-		Accounts: x.core.Actors, Registry: x.core.Registry, KeysCurrent: x.core.Member.Current, Cluster: n.cluster, Connect: x.core.Connect, Cursors: x.core.cursors(), Audit: log, Metrics: http.NotFoundHandler(), Ready: func(context.Context) error { return x.core.Member.Ready() },
+		Accounts: x.core.Actors, Registry: x.core.Registry, KeysCurrent: x.core.Member.Current, Cluster: n.cluster, Connect: x.core.Connect, Cursors: x.core.cursors(), Audit: log, LastUse: x.core.LastUse, Metrics: http.NotFoundHandler(), Ready: func(context.Context) error { return x.core.Member.Ready() },
 	}, httpapi.Options{Logger: slog.New(slog.DiscardHandler)})
 }
 

@@ -6,12 +6,13 @@ import (
 	"github.com/grantd/grantd/internal/registry/jobs"
 )
 
-// forgetDeleted has the proxy and the audit log forget accounts when they are deleted. Only a shard's replicas see
-// the removal of an account, but all nodes see the deletion of a tenant.
+// forgetDeleted has the proxy and the recorders of reads forget accounts when they are deleted. Only a shard's replicas
+// see the removal of an account, but all nodes see the deletion of a tenant.
 func (core *Core) forgetDeleted(p *proxy.Proxy) {
 	core.db.OnRemoval(func(ref model.Ref) {
 		p.Forget(ref)
 		core.Audit.NoteDeletion(ref)
+		core.LastUse.Forget(ref)
 	})
 	core.Member.KV().OnChange(func(keys []string) {
 		if keys == nil { // A snapshot has replaced the registry.
@@ -21,6 +22,7 @@ func (core *Core) forgetDeleted(p *proxy.Proxy) {
 			if deleted, ok := jobs.TenantOfDeletion(key); ok {
 				p.ForgetTenant(deleted)
 				core.Audit.NoteDeletion(model.Ref{Tenant: deleted})
+				core.LastUse.ForgetTenant(deleted)
 			}
 		}
 	})

@@ -15,6 +15,7 @@ type stage int
 const (
 	stageFeed stage = iota
 	stageAudit
+	stageLastUse
 	stageBackups
 	stageLeadership
 	stageBackground

@@ -39,7 +39,7 @@ func startProxies(b *testing.B, api http.HandlerFunc) proxies {
 		b.Fatal(err)
 	}
 	p := proxy.New(proxy.Config{
-		Accounts: x.core.Actors, Integrations: x.core.Registry.Integrations,
+		Accounts: x.core.Actors, Integrations: x.core.Registry.Integrations, OnUse: x.core.LastUse.Note,
 		Outgoing: outgoing.Options{Allow: []outgoing.Exception{{Prefix: netip.MustParsePrefix("127.0.0.1/32")}}},
 	})
 	b.Cleanup(func() { p.Close(b.Context()) })

@@ -73,10 +73,11 @@ func (core *Core) canRememberGrants() bool { return core.Member.Gate().AllHave(f
 // services answer other nodes and services about accounts and deliveries.
 func (core *Core) services() rpc.Services {
 	return rpc.Services{
-		Owned: replicaReader{core.Actors, core}, Fates: core.Actors, Took: core.auditServiceHandout, Routed: core.callersAccounts(), Keys: apiKeys{core},
+		Owned: replicaReader{core.Actors, core}, Fates: core.Actors, Took: core.noteTaking, Routed: core.callersAccounts(), Keys: apiKeys{core},
 		Answerers: []rpc.Answerer{
 			core.auditParcels(), core.auditPages(), core.deliveries(), core.replays(), core.reports(), core.sealedCounts(), core.exports(), core.integrationChecks(), core.cancellations(), core.erasures(), core.revokingUsers(), core.organisationUsers(),
 			core.Revocations.ofAccount(), core.Revocations.delays(), core.Revocations.accountless(),
+			core.useBatches(), core.lastUses(),
 		},
 		Exchanger: core.exchanger, ExchangeFor: core.ledger.ExchangeFor, CheckTransfer: core.checkImportTransfer,
 		Snapshots: core,

@@ -96,11 +96,17 @@ func (b *body) set(r *http.Request, whole []byte) {
 	}
 }
 
+// kept returns the whole body, or nil if it is not in memory.
+func (b *body) kept() []byte {
+	if b.buffered == nil && b.recorder != nil && b.recorder.whole.Load() {
+		return b.recorder.kept
+	}
+	return b.buffered
+}
+
 // rewind reports whether the request can be sent again, and has the body ready for it.
 func (b *body) rewind() bool {
-	if b.buffered == nil && b.recorder != nil && b.recorder.whole.Load() {
-		b.buffered = b.recorder.kept
-	}
+	b.buffered = b.kept()
 	return b.none || b.buffered != nil
 }
 

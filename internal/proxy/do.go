@@ -17,7 +17,7 @@ import (
 // The request's context bounds the whole exchange. The request is under way until the body of the
 // answer is closed.
 func (p *Proxy) Do(r *http.Request, c Call) (*http.Response, error) {
-	leave, err := p.enter(c.Ref, r.ContentLength)
+	leave, err := p.enter(c.Ref, r)
 	if err != nil {
 		return nil, err
 	}

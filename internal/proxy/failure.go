@@ -115,9 +115,10 @@ func (f *forward) isOrdinary() bool {
 }
 
 // tally counts the outcome of a call. res is nil if the caller gets no answer of the API.
-func (p *Proxy) tally(f *forward, res *http.Response) {
+func (p *Proxy) tally(f *forward, req *http.Request, res *http.Response) {
 	switch {
 	case f.failure != nil:
+		f.failure.LastCall = failedCallOf(req, f.toolOf(req))
 		p.Outages.Failed(f.target.integration.ID, f.Ref, *f.failure, time.Now())
 		p.tallies.failed(f.Ref, f.target.integration.ID, *f.failure, f.isOrdinary())
 	case res == nil:

@@ -42,7 +42,10 @@ var alwaysAllowedMCPMethods = []string{
 	"tasks/get", "tasks/result", "tasks/update", "tasks/cancel",
 }
 
-const listTools = "tools/list"
+const (
+	listTools = "tools/list"
+	callTool  = "tools/call"
+)
 
 // A MessageError refuses a message to an MCP server that wants an answer. Clients take an HTTP
 // error for a broken connection, or for a request to sign in, so the answer is a message too.
@@ -90,7 +93,7 @@ func checkMethod(key *access.Key, r *http.Request, method string, message map[st
 		return policyError("the header Mcp-Method names another method than the message")
 	}
 	switch {
-	case method == "tools/call":
+	case method == callTool:
 		params, ok := members(message["params"])
 		tool := text(params["name"])
 		if !ok || slices.ContainsFunc(r.Header["Mcp-Name"], func(s string) bool { return decodeMCPName(s) != tool }) {

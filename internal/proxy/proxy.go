@@ -89,6 +89,8 @@ type Config struct {
 	// OnResponse may be nil. It is called once for each request that was meant for an API, with
 	// the integration and the status of the answer; 0: there was no answer.
 	OnResponse func(integration string, status int)
+	// OnUse may be nil. It is called for each request that has got the account's credential, before it is sent.
+	OnUse func(model.Ref)
 	// OnAreaUsed may be nil. It is called for each request that an API answered with success, with
 	// the area of the API, such as "api.example.com/v1/contacts". There are few areas, and they
 	// contain no ids.
@@ -179,14 +181,16 @@ func (p *Proxy) begin() bool {
 	return !p.closing
 }
 
-// enter counts a request with a body of this length as under way, until leave is called.
-func (p *Proxy) enter(ref model.Ref, length int64) (leave func(), err error) {
+// enter counts a request as under way, until leave is called.
+func (p *Proxy) enter(ref model.Ref, r *http.Request) (leave func(), err error) {
 	if !p.begin() {
 		return nil, ErrClosed
 	}
-	unload, err := p.loads.enter(ref, length)
+	unload, err := p.loads.enter(ref, r.ContentLength)
 	if err != nil {
-		p.tallies.failed(ref, "", *ownFailure(err, 0), false)
+		failure := ownFailure(err, 0)
+		failure.LastCall = failedCallOf(r, "")
+		p.tallies.failed(ref, "", *failure, false)
 		p.inFlight.Done()
 		return nil, err
 	}
@@ -224,7 +228,7 @@ type forward struct {
 	listsTools bool
 	// lastCallFailed is from the default token, see [model.Token].
 	lastCallFailed bool
-	isKeyRefused   bool // see [WithKeyCheck]
+	isKeyRefused   bool // see [Origin]
 	isComposed     bool // by grantd, see [Proxy.Do]
 
 	status   int                // of the API's answer; 0: none yet
@@ -249,7 +253,7 @@ func (p *Proxy) Serve(lookup context.Context, w http.ResponseWriter, r *http.Req
 	if r.Method == http.MethodTrace {
 		return errTrace
 	}
-	leave, err := p.enter(c.Ref, r.ContentLength)
+	leave, err := p.enter(c.Ref, r)
 	if err != nil {
 		return err
 	}

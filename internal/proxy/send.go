@@ -23,7 +23,7 @@ import (
 func (p *Proxy) RoundTrip(req *http.Request) (*http.Response, error) {
 	f := forwardOf(req.Context())
 	res, err := p.exchange(req, f)
-	p.tally(f, res)
+	p.tally(f, req, res)
 	return res, err
 }
 
@@ -34,6 +34,9 @@ func (p *Proxy) exchange(req *http.Request, f *forward) (*http.Response, error) 
 		if err := checkKey(req.Context()); err != nil {
 			f.isKeyRefused = true
 			return nil, err
+		}
+		if p.OnUse != nil {
+			p.OnUse(f.Ref)
 		}
 		sent := time.Now()
 		res, err := p.send(req, f)

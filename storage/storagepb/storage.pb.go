@@ -1566,19 +1566,22 @@ func (x *CallsRecord) GetFollowUpsRefillAt() *timestamppb.Timestamp {
 
 // CallFailureRecord is model.CallFailure.
 type CallFailureRecord struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Status        uint32                 `protobuf:"varint,1,opt,name=status,proto3" json:"status,omitempty"`
-	Code          string                 `protobuf:"bytes,2,opt,name=code,proto3" json:"code,omitempty"`
-	RequestId     string                 `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
-	Count         uint64                 `protobuf:"varint,4,opt,name=count,proto3" json:"count,omitempty"`
-	FirstAt       *timestamppb.Timestamp `protobuf:"bytes,5,opt,name=first_at,json=firstAt,proto3" json:"first_at,omitempty"`
-	LastAt        *timestamppb.Timestamp `protobuf:"bytes,6,opt,name=last_at,json=lastAt,proto3" json:"last_at,omitempty"`
-	EndedAt       *timestamppb.Timestamp `protobuf:"bytes,7,opt,name=ended_at,json=endedAt,proto3" json:"ended_at,omitempty"`
-	Suspicion     uint32                 `protobuf:"varint,8,opt,name=suspicion,proto3" json:"suspicion,omitempty"`
-	Noted         bool                   `protobuf:"varint,9,opt,name=noted,proto3" json:"noted,omitempty"`
-	Fault         uint32                 `protobuf:"varint,10,opt,name=fault,proto3" json:"fault,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	Status          uint32                 `protobuf:"varint,1,opt,name=status,proto3" json:"status,omitempty"`
+	Code            string                 `protobuf:"bytes,2,opt,name=code,proto3" json:"code,omitempty"`
+	RequestId       string                 `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	Count           uint64                 `protobuf:"varint,4,opt,name=count,proto3" json:"count,omitempty"`
+	FirstAt         *timestamppb.Timestamp `protobuf:"bytes,5,opt,name=first_at,json=firstAt,proto3" json:"first_at,omitempty"`
+	LastAt          *timestamppb.Timestamp `protobuf:"bytes,6,opt,name=last_at,json=lastAt,proto3" json:"last_at,omitempty"`
+	EndedAt         *timestamppb.Timestamp `protobuf:"bytes,7,opt,name=ended_at,json=endedAt,proto3" json:"ended_at,omitempty"`
+	Suspicion       uint32                 `protobuf:"varint,8,opt,name=suspicion,proto3" json:"suspicion,omitempty"`
+	Noted           bool                   `protobuf:"varint,9,opt,name=noted,proto3" json:"noted,omitempty"`
+	Fault           uint32                 `protobuf:"varint,10,opt,name=fault,proto3" json:"fault,omitempty"`
+	Method          string                 `protobuf:"bytes,11,opt,name=method,proto3" json:"method,omitempty"`
+	Tool            string                 `protobuf:"bytes,12,opt,name=tool,proto3" json:"tool,omitempty"`
+	GrantdRequestId string                 `protobuf:"bytes,13,opt,name=grantd_request_id,json=grantdRequestId,proto3" json:"grantd_request_id,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *CallFailureRecord) Reset() {
@@ -1679,6 +1682,27 @@ func (x *CallFailureRecord) GetFault() uint32 {
 		return x.Fault
 	}
 	return 0
+}
+
+func (x *CallFailureRecord) GetMethod() string {
+	if x != nil {
+		return x.Method
+	}
+	return ""
+}
+
+func (x *CallFailureRecord) GetTool() string {
+	if x != nil {
+		return x.Tool
+	}
+	return ""
+}
+
+func (x *CallFailureRecord) GetGrantdRequestId() string {
+	if x != nil {
+		return x.GrantdRequestId
+	}
+	return ""
 }
 
 // ClaimRecord is model.Claim.
@@ -2708,7 +2732,7 @@ const file_storage_proto_rawDesc = "" +
 	"followedUp\x12\x14\n" +
 	"\x05noted\x18\a \x01(\bR\x05noted\x12B\n" +
 	"\x0flines_refill_at\x18\b \x01(\v2\x1a.google.protobuf.TimestampR\rlinesRefillAt\x12K\n" +
-	"\x14follow_ups_refill_at\x18\t \x01(\v2\x1a.google.protobuf.TimestampR\x11followUpsRefillAt\"\xe1\x02\n" +
+	"\x14follow_ups_refill_at\x18\t \x01(\v2\x1a.google.protobuf.TimestampR\x11followUpsRefillAt\"\xb9\x03\n" +
 	"\x11CallFailureRecord\x12\x16\n" +
 	"\x06status\x18\x01 \x01(\rR\x06status\x12\x12\n" +
 	"\x04code\x18\x02 \x01(\tR\x04code\x12\x1d\n" +
@@ -2721,7 +2745,10 @@ const file_storage_proto_rawDesc = "" +
 	"\tsuspicion\x18\b \x01(\rR\tsuspicion\x12\x14\n" +
 	"\x05noted\x18\t \x01(\bR\x05noted\x12\x14\n" +
 	"\x05fault\x18\n" +
-	" \x01(\rR\x05fault\"\x96\x02\n" +
+	" \x01(\rR\x05fault\x12\x16\n" +
+	"\x06method\x18\v \x01(\tR\x06method\x12\x12\n" +
+	"\x04tool\x18\f \x01(\tR\x04tool\x12*\n" +
+	"\x11grantd_request_id\x18\r \x01(\tR\x0fgrantdRequestId\"\x96\x02\n" +
 	"\vClaimRecord\x12\x18\n" +
 	"\aattempt\x18\x01 \x01(\tR\aattempt\x12\x1e\n" +
 	"\n" +

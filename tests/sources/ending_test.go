@@ -25,7 +25,7 @@ var rowsOfKinds = map[string]string{
 	"Hashes of exchanged codes": "exchange/",
 	"Integrations and catalogue entries": "integration/ own-integration/ provider/ retired/ logo/ usage/ " +
 		"FieldClientSecret FieldClientKey FieldDPoPKey FieldRegistration FieldSigningSecret FieldPreviousSecret",
-	"Accounts with their history": "tagAccount tagHistory tagSchedule tagRevoke tagGrant tagJournal tagLog tagState tagCount tagIndex tagStaged " +
+	"Accounts with their history": "tagAccount tagHistory tagSchedule tagRevoke tagGrant tagUse tagJournal tagLog tagState tagCount tagIndex tagStaged " +
 		"FieldAccessToken FieldRefreshToken FieldAPIKey FieldPassword FieldValues FieldProfile FieldFurtherSecrets",
 	"Dashboard batches":                            "batch/ batch-part/ batch-form/",
 	"Events and deliveries":                        "tagEvent tagWebhook",

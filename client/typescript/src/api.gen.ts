@@ -121,6 +121,7 @@ export type Account = {
   /** Present and true if the shard's leader could not be reached, and another node answered from its own copy. The leader may have newer data. */
   replica?: true
   revocations?: AccountRevocations
+  use?: AccountUse
 }
 
 /** A change of an account. It needs at least one field, and a session can send only `name`. */
@@ -233,6 +234,8 @@ export type AccountPatch = {
   replica?: unknown
   /** Read-only. It is accepted so that you can send back the answer of a GET. */
   revocations?: unknown
+  /** Read-only. It is accepted so that you can send back the answer of a GET. */
+  use?: unknown
 }
 
 /** What has become of the grants that an account has given up. Only the call that gets a single account returns it. It is absent if there are no such grants, or if the shard's leader has not said in time. */
@@ -243,6 +246,12 @@ export type AccountRevocations = {
   earlier?: Array<GrantRevocation>
   /** The number of all grants besides `last` with each outcome, as in a revocation's report. Only keys for all accounts get this field. */
   other_grants?: Record<string, number>
+}
+
+/** Says when an account was last used, which means that a caller got its credential, or sent a request through the proxy or the MCP gateway. grantd cannot see the calls that an application sends directly to the provider. Only the call that gets a single account returns this object, and only to keys with `accounts:read`. It is absent if it could not be read. */
+export type AccountUse = {
+  /** The last day (UTC) with a recorded use. It is absent if no use is recorded. That does not prove that the account is unused, because versions before 1.4.0 record none. */
+  last_day?: string
 }
 
 /** The query of `GET /v1/accounts`. */
@@ -443,6 +452,12 @@ export type CallFailure = {
   code?: string
   /** The provider's id for the latest of these calls that had one. */
   request_id?: string
+  /** The HTTP method of the latest call. It is absent if a version before 1.4.0 has recorded the period. */
+  method?: string
+  /** The name of the MCP tool, if the latest call was for one. It is the caller's text, cut to 128 bytes. */
+  tool?: string
+  /** grantd's own id for the latest call, which its caller got in the header `X-Request-Id`. */
+  grantd_request_id?: string
   /** The number of calls that failed. */
   count: number
   /** When the first call failed. */

@@ -18,6 +18,7 @@ import (
 	"github.com/grantd/grantd/internal/cli/command/flags"
 	"github.com/grantd/grantd/internal/cli/command/output"
 	"github.com/grantd/grantd/internal/display/profiletext"
+	"github.com/grantd/grantd/internal/display/usetext"
 	"github.com/grantd/grantd/internal/display/waittext"
 	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/model"
@@ -184,11 +185,17 @@ func Print(in *command.Input, asJSON bool, a wire.Account) error {
 		cause := strings.TrimSpace(u.Cause + " " + u.Resource)
 		rows = append(rows, []string{"unusable", cause + ", since " + output.Time(u.Since)}, []string{"remedy", u.Remedy})
 	}
+	if a.Use != nil {
+		rows = append(rows, []string{"last use", usetext.LastDay(a.Use) + "; grantd cannot see direct calls to the provider"})
+	}
 	if !a.CallsFailingSince.IsZero() {
 		rows = append(rows, []string{"calls fail since", output.Time(a.CallsFailingSince)})
 	}
 	for _, f := range a.CallFailures {
 		rows = append(rows, []string{"failed calls", callFailureLine(f)})
+		if call := usetext.LatestCall(f); call != "" {
+			rows = append(rows, []string{"latest of them", call})
+		}
 	}
 	if a.User != "" || len(a.Labels) > 0 {
 		rows = append(rows, []string{"user", a.User}, []string{"labels", pairs(a.Labels)})

@@ -36,14 +36,15 @@ func TestCommandsSayWhatWaits(t *testing.T) {
 func TestAnAccountShowsItsFailedCalls(t *testing.T) {
 	a := clitest.Account(1)
 	a.CallsFailingSince = clitest.At(3)
+	a.Use = &wire.AccountUse{LastDay: "2027-01-05"}
 	a.CallFailures = []wire.CallFailure{
-		{Status: 403, Code: "QUOTA_SPENT", RequestID: "r-7", Count: 30, FirstAt: clitest.At(3), LastAt: clitest.At(4)},
+		{Status: 403, Code: "QUOTA_SPENT", RequestID: "r-7", Count: 30, FirstAt: clitest.At(3), LastAt: clitest.At(4), Method: "POST", Tool: "add", GrantdRequestID: "g-1"},
 		{Status: 500, Count: 2, FirstAt: clitest.At(0), LastAt: clitest.At(1), EndedAt: clitest.At(2)},
 	}
 	f := &clitest.FakeServer{Program: grantd, Server: httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { clitest.Reply(w, http.StatusOK, a) }))}
 	defer f.Close()
 	got := f.Against("", "accounts", "show", "acme/1").Stdout
-	for _, want := range []string{"calls fail since", "30 with HTTP 403 QUOTA_SPENT, " + output.Time(clitest.At(3)), "request id r-7", "ended " + output.Time(clitest.At(2))} {
+	for _, want := range []string{"2027-01-05 (UTC)", "POST, tool add, X-Request-Id g-1", "calls fail since", "30 with HTTP 403 QUOTA_SPENT, " + output.Time(clitest.At(3)), "request id r-7", "ended " + output.Time(clitest.At(2))} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is not in:\n%s", want, got)
 		}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/display/connectiontext"
+	"github.com/grantd/grantd/internal/display/usetext"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -18,7 +19,8 @@ type accountBody struct {
 	Status  status
 	Mark    status
 	Kind    credentialType
-	Link    *wire.Link // just made
+	Link    *madeLink
+	LastUse string
 	Scopes  []scope
 	History []historyLine
 	Older   string // the cursor of the older part of the history; empty: none
@@ -33,6 +35,12 @@ type accountBody struct {
 	Describable, OmitsNames bool
 
 	MayLink, MayRefresh, MayWrite bool
+}
+
+// madeLink is a link that was just made for an account.
+type madeLink struct {
+	wire.Link
+	IsTakeover bool
 }
 
 // scope is a scope that was wanted or granted.
@@ -78,7 +86,7 @@ func (v *visit) accountName() string { return v.r.PathValue("tenant") + "/" + v.
 func (v *visit) account() error { return v.showAccount(http.StatusOK, nil) }
 
 // showAccount shows an account, with a link that was made for it.
-func (v *visit) showAccount(code int, link *wire.Link) error {
+func (v *visit) showAccount(code int, link *madeLink) error {
 	ctx, api, name := v.r.Context(), v.api(), v.accountName()
 	a, err := api.Account(ctx, name)
 	if err != nil {
@@ -109,7 +117,7 @@ func (v *visit) showAccount(code int, link *wire.Link) error {
 	b := accountBody{
 		Account: a, Status: facts.status(), Mark: accountMark(a), Kind: credentialTypeOf(a), Checkable: facts.checkable(),
 		Describable: facts.describable(), OmitsNames: facts.entry.OmitNames,
-		Link: link, Scopes: scopesOf(a), Older: history.NextCursor,
+		Link: link, LastUse: usetext.LastDay(a.Use), Scopes: scopesOf(a), Older: history.NextCursor,
 		Connections: connectionsOf(a.ConnectionLog), ConnectionCoverage: connectiontext.Coverage(a.ConnectionLog, dayAndTime),
 		MayLink: v.can(wire.PermLinksCreate), MayRefresh: v.can(wire.PermTokensRead) || v.can(wire.PermAccountsWrite), MayWrite: v.can(wire.PermAccountsWrite),
 	}
@@ -164,22 +172,26 @@ func markUnused(scopes []scope, reviewed []wire.ReviewedScope) {
 const linkLife = 24 * time.Hour
 
 // reconnectLink makes a link with which the customer authorises an account again. It also asks
-// for the scopes that the API has missed.
-func reconnectLink(ctx context.Context, api *client.Client, name string) (wire.Link, error) {
+// for the scopes that the API has missed. A takeover accepts another person than the account's holder.
+func reconnectLink(ctx context.Context, api *client.Client, name string, isTakeover bool) (wire.Link, error) {
 	a, err := api.Account(ctx, name)
 	if err != nil {
 		return wire.Link{}, err
 	}
-	return api.CreateLink(ctx, wire.NewLink{Tenant: a.Tenant, Account: a.ID, Integration: a.Integration, Scopes: a.NeededScopes, TTL: linkLife.String()})
+	return api.CreateLink(ctx, wire.NewLink{
+		Tenant: a.Tenant, Account: a.ID, Integration: a.Integration, Scopes: a.NeededScopes, TTL: linkLife.String(),
+		AllowOtherIdentity: isTakeover,
+	})
 }
 
 // linkAccount answers POST …/link. The link is only on the page that answers.
 func (v *visit) linkAccount() error {
-	link, err := reconnectLink(v.r.Context(), v.api(), v.accountName())
+	isTakeover := v.r.PostForm.Get("takeover") == "yes"
+	link, err := reconnectLink(v.r.Context(), v.api(), v.accountName(), isTakeover)
 	if err != nil {
 		return v.stay(err)
 	}
-	return v.showAccount(http.StatusOK, &link)
+	return v.showAccount(http.StatusOK, &madeLink{link, isTakeover})
 }
 
 // refreshAccount answers POST …/refresh.

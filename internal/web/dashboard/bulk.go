@@ -95,7 +95,7 @@ func (v *visit) work(action bulkAction) batch.Work {
 var stopsBatch = []wire.Code{wire.CodeUnauthorized, wire.CodeNotReady, wire.CodeNoQuorum, wire.CodeUnknownOutcome, wire.CodeTooManyRequests}
 
 func linkItem(ctx context.Context, api *client.Client, item batch.Item) (batch.Result, error) {
-	link, err := reconnectLink(ctx, api, item.Account)
+	link, err := reconnectLink(ctx, api, item.Account, false)
 	return batch.Result{Outcome: batch.Succeeded, Link: model.NewSecret(link.URL.Reveal())}, err
 }
 

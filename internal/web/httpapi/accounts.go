@@ -131,6 +131,7 @@ func (a *api) getAccount(req *request) error {
 		shown.APIBaseURLs, shown.GitURL = proxy.Bases(in, &account.Account), proxy.GitBase(in, &account.Account)
 	}
 	shown.Revocations = req.revocationsOf(&account)
+	shown.Use = req.useOf(ref)
 	return req.json(http.StatusOK, shown)
 }
 
@@ -461,6 +462,7 @@ func callFailuresOf(c *model.Calls) (all []wire.CallFailure) {
 		all = append(all, wire.CallFailure{
 			Status: f.Status, Code: f.Code, RequestID: f.RequestID, Count: f.Count,
 			FirstAt: wire.At(f.FirstAt), LastAt: wire.At(f.LastAt), EndedAt: wire.At(f.EndedAt),
+			Method: f.LastCall.Method, Tool: f.LastCall.Tool, GrantdRequestID: f.LastCall.RequestID,
 		})
 	}
 	return all

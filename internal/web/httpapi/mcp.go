@@ -33,7 +33,7 @@ func (a *api) serveMCP(req *request) error {
 	}
 	w, r, done := req.withoutDeadlines()
 	defer done()
-	r = r.WithContext(proxy.WithKeyCheck(r.Context(), req.recheckKey))
+	r = r.WithContext(proxy.WithOrigin(r.Context(), callOrigin{req}))
 	return a.Gateway.Serve(w, r, mcpCaller{req}, mcpgateway.Options{SearchOnly: tools == "search", NoElicitation: elicitation == "off"})
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/grantd/grantd/internal/events/feed"
 	"github.com/grantd/grantd/internal/events/webhook"
 	"github.com/grantd/grantd/internal/integration"
+	"github.com/grantd/grantd/internal/lastuse"
 	"github.com/grantd/grantd/internal/mcpgateway"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/feature"
@@ -207,6 +208,8 @@ type Deps struct {
 	Export      func(ctx context.Context, q model.ExportQuery, fn func(*model.UnsealedAccount) error) error
 	Offboarding Offboarding
 	Revocations Revocations
+	// LastUse records the days on which accounts are used. It may be nil.
+	LastUse *lastuse.Recorder
 	// Batches does the dashboard's work on many accounts.
 	Batches *batch.Runner
 	// Metrics answers GET /metrics.

@@ -26,7 +26,7 @@ func (a *api) forward(req *request) error {
 	}
 	ctx, stop := req.untilKeyEnds(r.Context())
 	defer stop()
-	r = r.WithContext(proxy.WithKeyCheck(ctx, req.recheckKey))
+	r = r.WithContext(proxy.WithOrigin(ctx, callOrigin{req}))
 	account, path := splitAPIPath(r.URL.EscapedPath())
 	call := proxy.Call{Key: req.key, Ref: ref, Path: path, ProxyBaseURL: baseURL + strings.TrimSuffix(account, "/")}
 	pass := func() error {
@@ -45,6 +45,13 @@ func (a *api) forward(req *request) error {
 	}
 	return pass()
 }
+
+// callOrigin implements proxy.Origin.
+type callOrigin struct{ req *request }
+
+func (o callOrigin) CheckKey() error { return o.req.recheckKey() }
+
+func (o callOrigin) RequestID() string { return o.req.id[0] }
 
 // withoutDeadlines lifts the server's limits on the time of a request, and returns a writer and a request
 // that limit each single write and read instead. The handler must call done when it returns.

@@ -66,12 +66,13 @@ func (req *request) handOut(ref model.Ref, q tokenQuery) (shown wire.Token, err 
 	return shown, err
 }
 
-// approveHandout must precede each answer with a token. It checks the caller's key again, and notes in the account's
-// history if an agent gets the token.
+// approveHandout must precede each answer with a token. It checks the caller's key again and notes the use. It notes in
+// the account's history if an agent gets the token.
 func (req *request) approveHandout(ref model.Ref, t model.Token) error {
 	if err := req.recheckKey(); err != nil {
 		return err
 	}
+	req.a.LastUse.Note(ref)
 	if req.key.Agent == "" {
 		return nil
 	}

@@ -165,6 +165,11 @@ class AccountInfo:
     """What has become of the grants that an account has given up. Only the call that gets a single
     account returns it. It is absent if there are no such grants, or if the shard's leader has not
     said in time."""
+    use: AccountUse | None = None
+    """Says when an account was last used, which means that a caller got its credential, or sent a
+    request through the proxy or the MCP gateway. grantd cannot see the calls that an application
+    sends directly to the provider. Only the call that gets a single account returns this object,
+    and only to keys with `accounts:read`. It is absent if it could not be read."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -181,6 +186,18 @@ class AccountRevocations:
     other_grants: dict[str, int] = field(default_factory=dict)
     """The number of all grants besides `last` with each outcome, as in a revocation's report. Only
     keys for all accounts get this field."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccountUse:
+    """Says when an account was last used, which means that a caller got its credential, or sent a
+    request through the proxy or the MCP gateway. grantd cannot see the calls that an application
+    sends directly to the provider. Only the call that gets a single account returns this object,
+    and only to keys with `accounts:read`. It is absent if it could not be read."""
+
+    last_day: str | None = None
+    """The last day (UTC) with a recorded use. It is absent if no use is recorded. That does not
+    prove that the account is unused, because versions before 1.4.0 record none."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -212,6 +229,14 @@ class CallFailure:
     """The error code, if the answer had one. It is grantd's own if the API did not answer."""
     request_id: str | None = None
     """The provider's id for the latest of these calls that had one."""
+    method: str | None = None
+    """The HTTP method of the latest call. It is absent if a version before 1.4.0 has recorded the
+    period."""
+    tool: str | None = None
+    """The name of the MCP tool, if the latest call was for one. It is the caller's text, cut to 128
+    bytes."""
+    grantd_request_id: str | None = None
+    """grantd's own id for the latest call, which its caller got in the header `X-Request-Id`."""
     count: int
     """The number of calls that failed."""
     first_at: datetime

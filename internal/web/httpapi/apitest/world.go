@@ -28,6 +28,7 @@ import (
 	"github.com/grantd/grantd/internal/events/feed"
 	"github.com/grantd/grantd/internal/events/feed/feedtest"
 	"github.com/grantd/grantd/internal/integration"
+	"github.com/grantd/grantd/internal/lastuse"
 	"github.com/grantd/grantd/internal/mcpgateway"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/feature"
@@ -232,6 +233,9 @@ func (w *World) New(reg prometheus.Registerer) http.Handler {
 		DeliveryIDs: delivery.IDs{Cipher: envelope.Identifiers{Purpose: "delivery", Key: func(context.Context) (model.Secret, error) { return model.NewSecret("key"), nil }}},
 		Installs:    Installs(),
 		Audit:       w.Audit, SignIn: &w.People, Exchange: w.exchange, Revocations: &w.Revocations,
+		LastUse: lastuse.NewRecorder(lastuse.Config{ // It does not run, so all uses stay in its queue.
+			Shards: 1, ShardOf: func(model.Ref) int { return 0 }, Load: func(context.Context, model.Ref) (lastuse.Day, error) { return 0, nil },
+		}),
 		Health: func(context.Context, string) (health.Facts, []string, error) {
 			gone := time.Date(2026, 3, 1, 3, 10, 0, 0, time.UTC)
 			f := health.Facts{
