@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/audit"
+	"github.com/grantd/grantd/internal/lastuse"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/web/httpapi"
 	"github.com/grantd/grantd/internal/web/httpapi/apitest"
@@ -40,6 +41,7 @@ func benchHandler(b *testing.B) http.Handler {
 	w := apitest.NewWorld(b)
 	return httpapi.New(httpapi.Deps{
 		Registry: w.Registry, KeysCurrent: func() bool { return true }, Audit: unaudited{}, Connect: w.FakeConnect,
+		LastUse: lastuse.NewRecorder(lastuse.Config{Shards: 1, ShardOf: func(model.Ref) int { return 0 }}),
 		Accounts: oneToken{token: model.Token{Kind: model.KindOAuth2, Secret: model.NewSecret(strings.Repeat("t", 1024)),
 			TokenType: "Bearer", ExpiresAt: time.Now().Add(time.Hour), Scopes: []string{"read", "write"}, Generation: 7}},
 	}, httpapi.Options{Registerer: prometheus.NewRegistry(), Logger: slog.New(slog.NewTextHandler(io.Discard, nil))})
