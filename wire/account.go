@@ -141,6 +141,9 @@ type Account struct {
 	// The base URL of the provider's git repositories. Only the call that gets a single account returns this
 	// field.
 	GitURL string `json:"git_url,omitempty"`
+	// What keeps an imported account from working, such as a missing fact that the URL of the provider's API needs.
+	// It is a text for people. Only the call that imports an account returns this field.
+	Warning string `json:"warning,omitempty"`
 	// Present and true if the shard's leader could not be reached, and another node answered from its own
 	// copy. The leader may have newer data.
 	Replica bool `json:"replica,omitempty" schema:"true"`

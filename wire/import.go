@@ -46,4 +46,7 @@ type ImportResult struct {
 	// `unchanged`: the line has no refresh token, and the account keeps its own.
 	Reason  string   `json:"reason,omitempty" values:"KeptNewer.. RefreshTokenKept"`
 	Problem *Problem `json:"problem,omitempty"` // what POST /v1/accounts answers for a refused line
+	// What keeps the account from working although the line was accepted, such as a missing fact that the URL of
+	// the provider's API needs. It is a text for people.
+	Warning string `json:"warning,omitempty"`
 }

@@ -118,6 +118,8 @@ export type Account = {
   api_base_urls?: Array<string>
   /** The base URL of the provider's git repositories. Only the call that gets a single account returns this field. */
   git_url?: string
+  /** What keeps an imported account from working, such as a missing fact that the URL of the provider's API needs. It is a text for people. Only the call that imports an account returns this field. */
+  warning?: string
   /** Present and true if the shard's leader could not be reached, and another node answered from its own copy. The leader may have newer data. */
   replica?: true
   revocations?: AccountRevocations
@@ -230,6 +232,8 @@ export type AccountPatch = {
   api_base_urls?: unknown
   /** Read-only. It is accepted so that you can send back the answer of a GET. */
   git_url?: unknown
+  /** Read-only. It is accepted so that you can send back the answer of a GET. */
+  warning?: unknown
   /** Read-only. It is accepted so that you can send back the answer of a GET. */
   replica?: unknown
   /** Read-only. It is accepted so that you can send back the answer of a GET. */
@@ -1754,6 +1758,8 @@ export type ImportResult = {
   /** Why the account kept its credential. `newer`: its credential is newer than the line's. `dead`: the provider has refused the line's credential. `disconnected`: the account was disconnected. `age_unknown`: the account works, and the line does not show which credential is newer. `refreshed_by_grantd`: the line is marked as observed, but grantd refreshes the account. `refresh_token_kept` goes with `updated` and `unchanged`: the line has no refresh token, and the account keeps its own. */
   reason?: ("newer" | "dead" | "disconnected" | "age_unknown" | "refreshed_by_grantd" | "refresh_token_kept")
   problem?: Problem
+  /** What keeps the account from working although the line was accepted, such as a missing fact that the URL of the provider's API needs. It is a text for people. */
+  warning?: string
 }
 
 /** An integration's latest run of refusals that may be a mistake. Only keys of all tenants see `reason`, `provider_message` and the edit. */

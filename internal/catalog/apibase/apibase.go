@@ -89,7 +89,6 @@ func fill(p *catalog.Provider, u catalog.NamedValue, facts map[string]string) (s
 	if vars == nil {
 		vars = map[string]string{}
 	}
-	whole := placeholder.Leading(u.Value)
 	for _, name := range factrules.Of(p).Names() {
 		value := facts[name]
 		if value == "" || !strings.Contains(u.Value, "{"+name+"}") {
@@ -98,13 +97,7 @@ func fill(p *catalog.Provider, u catalog.NamedValue, facts map[string]string) (s
 		if len(factrules.Of(p).Values(name, facts)) > 1 {
 			return "", &fieldcheck.FieldError{Field: u.Field, Text: fmt.Sprintf("the account opens several organisations, so %q has several values; connect or import it for one of them", syntax.Shorten(name))}
 		}
-		var text string
-		if name == whole {
-			text = hosts.VariableOf(p, name).FactURLProblem(value)
-		} else {
-			text = hosts.VariableOf(p, name).ValueProblem(value)
-		}
-		if text != "" {
+		if text := factProblem(p, u.Value, name, value); text != "" {
 			return "", &fieldcheck.FieldError{Field: u.Field, Text: text}
 		}
 		vars[name] = strings.TrimSuffix(value, "/")
@@ -114,6 +107,14 @@ func fill(p *catalog.Provider, u catalog.NamedValue, facts map[string]string) (s
 		return "", fmt.Errorf("%w: %s needs %s, which is not known of this account%s", model.ErrInvalid, u.Field, syntax.Shorten(missing), factrules.Of(p).Advice(missing))
 	}
 	return s, nil
+}
+
+// factProblem says why the value of a fact cannot go into an address, or returns "".
+func factProblem(p *catalog.Provider, address, name, value string) string {
+	if name == placeholder.Leading(address) {
+		return hosts.VariableOf(p, name).FactURLProblem(value)
+	}
+	return hosts.VariableOf(p, name).ValueProblem(value)
 }
 
 // WithoutFacts replaces what only an account or a request has by harmless values: facts in

@@ -11,6 +11,7 @@ import (
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/envvar"
 	"github.com/grantd/grantd/internal/cli/command/flags"
+	"github.com/grantd/grantd/internal/cli/command/output"
 	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/wire"
 )
@@ -81,6 +82,9 @@ option that accepts it. With --verify, the first accounts are also tried at the 
 			}
 			if a.State == wire.StateNeedsReauth {
 				fmt.Fprintln(in.Stderr, notRevived(account))
+			}
+			if a.Warning != "" {
+				fmt.Fprintf(in.Stderr, "Warning: %s.\n", output.Plain(a.Warning))
 			}
 			return accounts.Print(in, o.asJSON, a)
 		},

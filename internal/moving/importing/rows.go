@@ -233,6 +233,9 @@ func (r *Import) report(row *accountfile.Row, result Result) {
 		r.Named++
 	}
 	cause := r.because(result)
+	if result.Warning != "" && result.Problem == nil {
+		cause = strings.TrimPrefix(cause+"; "+result.Warning, "; ")
+	}
 	if _, known := r.Causes[cause]; cause != "" && (known || len(r.Causes) < maxCauses) {
 		r.Causes[cause]++
 	}

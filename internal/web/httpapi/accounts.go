@@ -49,7 +49,9 @@ func (a *api) createAccount(req *request) error {
 		status = http.StatusCreated
 		req.setLocation("/v1/accounts/" + url.PathEscape(account.Tenant) + "/" + url.PathEscape(account.ID))
 	}
-	return req.json(status, req.accountOf(account))
+	shown := req.accountOf(account)
+	shown.Warning = a.importWarning(&account.Account)
+	return req.json(status, shown)
 }
 
 // checkImport refuses imports that the key may not make, or that the integration forbids.

@@ -215,6 +215,7 @@ func (m *manyImports) start(ctx context.Context, l *importLine, text []byte) {
 			return
 		}
 		l.result.Result, l.result.Reason, l.result.State = string(got.Result), string(got.Kept), string(got.Account.State)
+		l.result.Warning = m.req.a.lineWarning(&in, &got, m.trial)
 	})
 }
 

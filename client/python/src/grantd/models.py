@@ -158,6 +158,10 @@ class AccountInfo:
     git_url: str | None = None
     """The base URL of the provider's git repositories. Only the call that gets a single account
     returns this field."""
+    warning: str | None = None
+    """What keeps an imported account from working, such as a missing fact that the URL of the
+    provider's API needs. It is a text for people. Only the call that imports an account returns
+    this field."""
     replica: bool = False
     """Present and true if the shard's leader could not be reached, and another node answered from
     its own copy. The leader may have newer data."""
