@@ -367,6 +367,7 @@ func (p Provider) Clone() Provider {
 		p.FactsRequest = new(*p.FactsRequest)
 		p.FactsRequest.Fields = maps.Clone(p.FactsRequest.Fields)
 		p.FactsRequest.Match = maps.Clone(p.FactsRequest.Match)
+		p.FactsRequest.Only = maps.Clone(p.FactsRequest.Only)
 		p.FactsRequest.GoodStatuses = slices.Clone(p.FactsRequest.GoodStatuses)
 	}
 	p.HolderID = slices.Clone(p.HolderID)

@@ -484,6 +484,11 @@ type FactsRequest struct {
 	// takes that one, unless it is an organisation of another tenant's account.
 	Match map[string]string `json:"match,omitempty" keys:"path" form:"variable"`
 
+	// Leaves out the elements that belong to the provider's other products. With `{product: bc3}`, grantd ignores
+	// the elements whose member `product` has another value. An account that has such an organisation keeps it until
+	// it is reconnected.
+	Only map[string]string `json:"only,omitempty" keys:"path" form:"line"`
+
 	// A JSON document that grantd sends with `POST`. Write it as text, in quotes. In the document, the value
 	// `"{token}"` stands for the customer's API key.
 	//

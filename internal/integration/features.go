@@ -80,7 +80,16 @@ func valueNeeds(fields map[string]json.RawMessage) (needs []feature.Feature) {
 	if clientParameter.Match(fields["revocation_params"]) {
 		needs = append(needs, feature.ClientInRevocation)
 	}
+	if filtersFacts(fields) {
+		needs = append(needs, feature.FilteredFacts)
+	}
 	return feature.AppendVariableNeeds(needs, urlVariables(fields))
+}
+
+func filtersFacts(fields map[string]json.RawMessage) bool {
+	var members map[string]json.RawMessage
+	_ = json.Unmarshal(fields["facts_request"], &members) // It may be absent.
+	return members["only"] != nil
 }
 
 func readsIntrospection(fields map[string]json.RawMessage) bool {

@@ -158,9 +158,11 @@ func addFactsAnswer(e *profile.Evidence, p *catalog.Provider, body []byte) bool 
 	for _, o := range list {
 		// If the facts to compare with are not known, only a single element can be assigned to the grant.
 		matches := len(request.Match) == 0 || o.matches(request.Match, e.Facts)
-		isAssumed := !matches && len(list) == 1
+		isOfOtherProduct := o.contradicts(request.Only)
+		isAssumed := !matches && len(list) == 1 && !isOfOtherProduct
 		e.Elements = append(e.Elements, profile.Element{
 			Statements: o.statements(rules, catalog.InElement, nil), Facts: o.factsAt(request.Fields), OfGrant: matches || isAssumed, IsAssumed: isAssumed,
+			IsOfOtherProduct: isOfOtherProduct,
 		})
 	}
 	return true
@@ -200,6 +202,16 @@ func (o object) matches(match, known map[string]string) bool {
 		}
 	}
 	return len(match) > 0
+}
+
+// contradicts reports whether the object has another value at one of some paths. An absent value contradicts nothing.
+func (o object) contradicts(values map[string]string) bool {
+	for path, value := range values {
+		if s, ok := o.scalarAt(path); ok && s != "" && s != value {
+			return true
+		}
+	}
+	return false
 }
 
 func objectOf(raw json.RawMessage) object {

@@ -379,6 +379,10 @@ func TestFactsAreFoundInAnObjectAndInAListWithin(t *testing.T) {
 			t.Errorf("%s of the consent %q: %v, %v; want %q", c.body, c.consent, got, ok, c.want)
 		}
 	}
+	filtered := &catalog.FactsRequest{Only: map[string]string{"product": "ours"}, Fields: map[string]string{"ids": "id"}}
+	if got, _ := read([]byte(`[{"id":"A","product":"other"},{"id":"B","product":"ours"},{"id":"C"}]`), filtered, nil); got["ids"] != "B,C" {
+		t.Errorf("the elements of one product are %v", got)
+	}
 	if got, ok := read([]byte(`{"data":1}`), &catalog.FactsRequest{ListPath: "data.sites", Fields: map[string]string{"ids": "id"}}, nil); ok {
 		t.Errorf("out of nothing came %v", got)
 	}

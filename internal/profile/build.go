@@ -40,12 +40,15 @@ type Element struct {
 	// IsAssumed is set if the element is of the grant only because the list has no other. The person may have
 	// connected it before they consented again, but perhaps for another tenant.
 	IsAssumed bool
+	// IsOfOtherProduct is set if the entry leaves the element out, see [catalog.FactsRequest.Only].
+	IsOfOtherProduct bool
 }
 
 // Build returns the profile of a credential, and the facts of those elements that belong to its account. The entry
 // must have the account's variables.
 func Build(entry *catalog.Provider, e Evidence) (model.Profile, map[string]string) {
 	b := builder{entry, e}
+	b.Elements = b.elements(b.counts)
 	holder := b.holder()
 	atKnownSource := b.atKnownSource(holder)
 	switch known := e.Known.Holder; {

@@ -71,6 +71,18 @@ func (b *builder) afterConsent(ofGrant []Element) (model.Profile, []Element) {
 	return b.updated(known)
 }
 
+// counts reports whether an element may be one of the account's organisations. That of another product counts only if
+// the account has it already, because it would otherwise look removed. A reconnect drops it, unless it was chosen.
+func (b *builder) counts(e Element) bool {
+	switch {
+	case !e.IsOfOtherProduct:
+		return true
+	case b.IsNew:
+		return b.Known.Chosen && b.isIn(b.Known, e)
+	}
+	return b.isIn(b.Known, e) || b.isIn(model.Profile{Organisations: NamedByFacts(b.entry, b.Facts)}, e)
+}
+
 // dropped returns the ids of the account's earlier organisations that a profile lacks, the newest last.
 func (b *builder) dropped(p *model.Profile) []string {
 	ids := slices.Concat(b.Known.Dropped, organisationIDs(b.Known))

@@ -48,6 +48,27 @@ func TestWhatAConsentGivesAndWhenThePersonIsAsked(t *testing.T) {
 	}
 }
 
+func TestOnlyAnAccountThatHasAnOrganisationOfAnotherProductKeepsIt(t *testing.T) {
+	for name, c := range map[string]struct {
+		consent                    bool
+		known, had, want, wantFact string
+	}{
+		"a new account":              {consent: true, want: "a", wantFact: "a"},
+		"an import without facts":    {want: "a", wantFact: "a"},
+		"an existing account":        {known: "old a", had: "old,a", want: "old a", wantFact: "old,a"},
+		"an import that names it":    {had: "old", want: "old chosen by facts", wantFact: "old"},
+		"an account that lacks it":   {known: "a", had: "a", want: "a", wantFact: "a"},
+		"a reconnect":                {consent: true, known: "old a", want: "a", wantFact: "a"},
+		"a reconnect after a choice": {consent: true, known: "old chosen", want: "old chosen", wantFact: "old"},
+	} {
+		e := Evidence{Elements: list("old a"), IsList: true, IsNew: c.consent, Known: known(c.known), Facts: map[string]string{"company": c.had}}
+		e.Elements[0].IsOfOtherProduct = true
+		if p, facts := Build(companyEntry(), e); summary(p) != c.want || facts["company"] != c.wantFact {
+			t.Errorf("%s: %q with %v", name, summary(p), facts)
+		}
+	}
+}
+
 func TestAnAssumptionIsCheckedUnlessTheAccountHasTheOrganisation(t *testing.T) {
 	for had, want := range map[string]string{"": "a", "b": "a", "a b": ""} {
 		if got := AssumedOrganisation(companyEntry(), Evidence{Elements: list("a?"), Known: known(had)}); got != want {

@@ -874,6 +874,8 @@ export type CatalogueOverrides = {
     fields: Record<string, string>
     /** Selects the elements that belong to this grant, if the list also has those of other grants. It compares the elements with facts that the account already has, for example from the token answer. With `{authEventId: authentication_event_id}`, grantd selects the elements whose member `authEventId` equals the account's fact `authentication_event_id`. If no element matches and the list has only one, grantd takes that one, unless it is an organisation of another tenant's account. */
     match?: Record<string, string>
+    /** Leaves out the elements that belong to the provider's other products. With `{product: bc3}`, grantd ignores the elements whose member `product` has another value. An account that has such an organisation keeps it until it is reconnected. */
+    only?: Record<string, string>
     /** A JSON document that grantd sends with `POST`. Write it as text, in quotes. In the document, the value `"{token}"` stands for the customer's API key. Default: The request is a `GET`. */
     body?: string
     /** The HTTP statuses besides 2xx with which the API answers a valid key. */
@@ -3216,6 +3218,8 @@ export type Provider = {
     fields: Record<string, string>
     /** Selects the elements that belong to this grant, if the list also has those of other grants. It compares the elements with facts that the account already has, for example from the token answer. With `{authEventId: authentication_event_id}`, grantd selects the elements whose member `authEventId` equals the account's fact `authentication_event_id`. If no element matches and the list has only one, grantd takes that one, unless it is an organisation of another tenant's account. */
     match?: Record<string, string>
+    /** Leaves out the elements that belong to the provider's other products. With `{product: bc3}`, grantd ignores the elements whose member `product` has another value. An account that has such an organisation keeps it until it is reconnected. */
+    only?: Record<string, string>
     /** A JSON document that grantd sends with `POST`. Write it as text, in quotes. In the document, the value `"{token}"` stands for the customer's API key. Default: The request is a `GET`. */
     body?: string
     /** The HTTP statuses besides 2xx with which the API answers a valid key. */

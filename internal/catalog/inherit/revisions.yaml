@@ -59,3 +59,13 @@
 - entries: [aweber]
   if_changed: [pkce]
   earlier: {pkce_only_without_secret: null}
+
+# Version 1.4.0
+- entries: [basecamp] # The settings may be for one of the provider's other products.
+  if_changed: [api_base_url, api_base_urls]
+  earlier:
+    facts_request: {url: "https://launchpad.37signals.com/authorization.json", list_path: accounts, fields: {account_id: id, account_name: name}}
+- entries: [harvest]
+  if_changed: [api_base_url, api_base_urls]
+  earlier:
+    facts_request: {url: "https://id.getharvest.com/api/v2/accounts", list_path: accounts, fields: {harvest_account: id}}

@@ -21,6 +21,7 @@ terminal_errors: [authorization_expired, Unknown_Basecamp_ID.] # a new password;
 facts_request:
   url: "https://launchpad.37signals.com/authorization.json"
   list_path: accounts
+  only: {product: bc3} # The accounts at older products are listed too, and have other hosts.
   fields: {account_id: id, account_name: name}
 requirements:
   - text: Your application must send a User-Agent header that names your app and a contact address with every API call.
@@ -33,6 +34,7 @@ notes:
   - Paths of the API begin with the account's fact account_id.
   - All of a person's grants stop working when they change their password.
 sources:
+  - basecamp/api sections/authentication.md, the products in the list of accounts (2027-01-03)
   - github.com/basecamp/bc-api/issues/98 and 247, the errors of a dead refresh token (2027-01-02)
   - PyPI django-allauth 65.23.4, the holder (2026-12-31)
   - basecamp/api sections/authentication.md (2026-11-23)

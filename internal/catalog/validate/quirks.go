@@ -141,6 +141,12 @@ func checkFacts(wrong *fieldcheck.Problems, p *catalog.Provider) {
 				wrong.Clash("facts_request", "match: %q is not in facts", syntax.Shorten(fact))
 			}
 		}
+		for _, path := range slices.Sorted(maps.Keys(r.Only)) {
+			fieldcheck.InnerPath(wrong, "facts_request", "each path in only ", path)
+			if path == "" || r.Only[path] == "" {
+				wrong.Add("facts_request", "only must have paths, and a value for each")
+			}
+		}
 		fieldcheck.InnerPath(wrong, "facts_request", "list_path ", r.ListPath)
 		names("facts_request", r.Fields)
 	}

@@ -11,6 +11,7 @@ const (
 	Release1_1 Level = 7
 	Release1_2 Level = 8
 	Release1_3 Level = 9
+	Release1_4 Level = 10
 )
 
 // Patches is the level whose nodes can apply a log entry that has only the changed fields of a record. It has no
@@ -18,7 +19,7 @@ const (
 const Patches = Release1_0
 
 // Current returns the level of this version, which is that of its newest feature.
-func Current() Level { return Release1_3 }
+func Current() Level { return Release1_4 }
 
 // What each level has added, besides the fields of the catalogue that have its release in their tag since.
 //
@@ -67,6 +68,8 @@ var (
 	ConsentRounds      = added(Release1_3, "links that ask for consent in a second round")
 	LentGrants         = added(Release1_3, "links whose waiting grant has repaired an account")
 	ForbiddenTransfers = added(Release1_3, "integrations that refuse transfers")
+
+	FilteredFacts = added(Release1_4, "facts_request with the member only")
 )
 
 // SetAside stores nothing that an earlier version could not read. But such a version would keep giving shards to a node

@@ -38,7 +38,7 @@ ways:
         source: *vendor
         url: https://launchpad.37signals.com/authorization.json
         headers: {Authorization: "Bearer {{access_token}}"}
-        answer: {body: '{"identity":{"id":7,"first_name":"Ada","last_name":"King","email_address":"ada@acme.example"},"accounts":[{"product":"bc3","id":99,"name":"Acme"}]}'}
+        answer: {body: '{"identity":{"id":7,"first_name":"Ada","last_name":"King","email_address":"ada@acme.example"},"accounts":[{"product":"bcx","id":11,"name":"Old"},{"product":"bc3","id":99,"name":"Acme"}]}'}
     no_revocation:
       source: *vendor
       why: No source names an endpoint.

@@ -38,7 +38,7 @@ ways:
         source: *vendor
         url: https://id.getharvest.com/api/v2/accounts
         headers: {Authorization: "Bearer {{access_token}}"}
-        answer: {body: '{"user":{"id":7,"first_name":"Ada","last_name":"King","email":"ada@acme.example"},"accounts":[{"id":99,"name":"Acme","product":"harvest"}]}'}
+        answer: {body: '{"user":{"id":7,"first_name":"Ada","last_name":"King","email":"ada@acme.example"},"accounts":[{"id":99,"name":"Acme","product":"harvest"},{"id":11,"name":"Acme","product":"forecast"}]}'}
     no_revocation:
       source: *vendor
       why: No source names an endpoint.
