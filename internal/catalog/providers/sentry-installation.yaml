@@ -24,6 +24,8 @@ revocation_url: https://sentry.io/api/0/sentry-app-installations/{installation_i
 revocation_method: DELETE
 revocation_auth: bearer
 api_base_url: https://sentry.io/api/0
+api_base_urls: [https://us.sentry.io/api/0, https://de.sentry.io/api/0] # the regions
+late_api_fields: [api_base_urls]
 error_statuses: {"404": terminal}
 requirements:
   - text: "Switch off \"Verify Install\" in the settings of your integration at Sentry. Otherwise each installation stays pending until your application sends {\"status\": \"installed\"} with PUT to /sentry-app-installations/ID/."
@@ -31,6 +33,7 @@ requirements:
 notes:
   - A disconnect uninstalls the integration only if it has a permission for that, such as org:integrations.
 sources:
+  - public code, several repositories agree on the hosts of the regions (2027-01-03)
   - getsentry/sentry-docs integration-platform/public-integration.mdx (2026-12-23)
   - getsentry/sentry sentryAppExternalInstallation/index.tsx, the callback (2026-12-23)
   - getsentry/sentry sentry_apps/token_exchange/grant_exchanger.py and api/bases/sentryapps.py (2026-12-23)

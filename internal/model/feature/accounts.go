@@ -41,6 +41,9 @@ func AppendVariableNeeds(needs []Feature, variables map[string]string) []Feature
 	if _, ok := variables["rest_api_version"]; ok {
 		needs = append(needs, RESTAPIVersion)
 	}
+	if _, ok := variables["regional_domain"]; ok {
+		needs = append(needs, RegionalDomains)
+	}
 	if dc := variables["dc"]; dc == "zoho.ae" || dc == "zoho.sg" {
 		needs = append(needs, ZohoDataCentres)
 	}

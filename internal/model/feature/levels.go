@@ -69,7 +69,8 @@ var (
 	LentGrants         = added(Release1_3, "links whose waiting grant has repaired an account")
 	ForbiddenTransfers = added(Release1_3, "integrations that refuse transfers")
 
-	FilteredFacts = added(Release1_4, "facts_request with the member only")
+	FilteredFacts   = added(Release1_4, "facts_request with the member only")
+	RegionalDomains = added(Release1_4, "the variable regional_domain")
 )
 
 // SetAside stores nothing that an earlier version could not read. But such a version would keep giving shards to a node
