@@ -351,6 +351,9 @@ type Provider struct {
 	// The name of the parameter that carries the client id in an authorization request. Default: The
 	// value of `client_id_parameter`.
 	AuthorizationClientIDParameter string `json:"authorization_client_id_parameter,omitempty"`
+	// The value of `response_type` in an authorization request, for a provider that has its own name
+	// for the authorization code flow. Default: `code`.
+	ResponseType string `json:"response_type,omitempty"`
 	// The name of the parameter that carries the client id, in all requests. Default: `client_id`.
 	ClientIDParameter string `json:"client_id_parameter,omitempty"`
 	// The name of the parameter that carries the client secret. Default: `client_secret`.
@@ -419,6 +422,11 @@ type Provider struct {
 	RefreshRequestMethod string `json:"refresh_request_method,omitempty"`
 	// The grant type that grantd sends in a refresh request. Default: `refresh_token`.
 	RefreshGrantType string `json:"refresh_grant_type,omitempty"`
+	// The grant type that exchanges a refresh token for a new one, for a provider at which an ordinary
+	// refresh does not extend the grant. A refresh uses it, together with the integration's redirect
+	// URI, if the refresh token expires within ten days or at an unknown time. If the provider refuses
+	// that, grantd sends an ordinary refresh.
+	RefreshExchangeGrantType string `json:"refresh_exchange_grant_type,omitempty"`
 	// Which scopes each refresh request lists: those that the account was `granted`, or those that were
 	// `requested` for it. If grantd does not know them, as after an import, it lists those of the
 	// integration. At Microsoft Entra ID it lists none in that case, because Entra revokes the grant if

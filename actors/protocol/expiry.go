@@ -5,6 +5,7 @@ import (
 
 	"github.com/grantd/grantd/actors/refusal"
 	"github.com/grantd/grantd/actors/schedule"
+	"github.com/grantd/grantd/internal/catalog/tokenrequest"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -44,7 +45,8 @@ func (d *Draft) announceGrantExpiry(rec *model.Account, ans *Answer) {
 	// moved by the time since the last one, so that time must be clearly longer than the difference.
 	longSinceRefresh := !rec.Credential.LastRefreshAt.IsZero() && ans.At.Sub(rec.Credential.LastRefreshAt) > 2*time.Minute
 	stayed := moved < time.Minute && (len(ans.RefreshToken) == 0 || longSinceRefresh)
-	fixed := stayed || d.Integration.Entry.RefreshTokenLifetimeFixed
+	entry := &d.Integration.Entry
+	fixed := stayed && !tokenrequest.AwaitsRefreshExchange(entry, left) || entry.RefreshTokenLifetimeFixed
 	warningDue := left >= schedule.MinLifetimeForWarning && left <= schedule.ExpiryWarningLead
 	switch announced := !rec.Credential.AnnouncedExpiry.IsZero() && rec.Credential.AnnouncedExpiry.Equal(rec.Credential.RefreshExpiresAt); {
 	case announced && moved < time.Hour && left > 0:

@@ -37,6 +37,12 @@ type RequestQuirks struct {
 	// Default: The value of `client_id_parameter`.
 	AuthorizationClientIDParameter string `field:"authorization_client_id_parameter" topic:"requests" form:"parameter"`
 
+	// The value of `response_type` in an authorization request, for a provider that has its own name for the
+	// authorization code flow.
+	//
+	// Default: `code`.
+	ResponseType string `field:"response_type" topic:"requests" form:"identifier" since:"1.4"`
+
 	// The name of the parameter that carries the client id, in all requests.
 	//
 	// Default: `client_id`.
@@ -104,6 +110,11 @@ type RequestQuirks struct {
 	//
 	// Default: `refresh_token`.
 	RefreshGrantType string `field:"refresh_grant_type" topic:"refresh" form:"identifier"`
+
+	// The grant type that exchanges a refresh token for a new one, for a provider at which an ordinary refresh does
+	// not extend the grant. A refresh uses it, together with the integration's redirect URI, if the refresh token
+	// expires within ten days or at an unknown time. If the provider refuses that, grantd sends an ordinary refresh.
+	RefreshExchangeGrantType string `field:"refresh_exchange_grant_type" topic:"refresh" form:"identifier" since:"1.4"`
 
 	// Which scopes each refresh request lists: those that the account was `granted`, or those that were
 	// `requested` for it. If grantd does not know them, as after an import, it lists those of the integration.

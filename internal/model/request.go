@@ -192,6 +192,8 @@ type TokenRequest struct {
 	Scopes, Granted []string
 	// Variables and Facts are the account's.
 	Variables, Facts map[string]string
+	// RefreshExpiresAt is when the account's refresh token expires; zero: unknown.
+	RefreshExpiresAt time.Time
 	// Narrowing is set in a request for a narrow token.
 	Narrowing *Narrowing
 	// Describes asks for the [Grant.Statements] of the answer.
@@ -207,6 +209,7 @@ func (a *Account) TokenRequest(renewal, access Secret) TokenRequest {
 	return TokenRequest{
 		Tenant: a.Tenant, Integration: a.Integration, Credential: a.Unpack(renewal, access),
 		Scopes: a.Scopes.Requested, Granted: a.Scopes.Granted, Variables: a.Variables, Facts: a.Facts,
+		RefreshExpiresAt: a.Credential.RefreshExpiresAt,
 	}
 }
 

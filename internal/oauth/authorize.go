@@ -72,7 +72,7 @@ func (r AuthorizationRequest) params(reg Registration) params {
 	of := reg.Provider
 	scopes := r.scopes(of)
 	p := r.optionalParams(of, scopes)
-	p.set("response_type", "code")
+	p.set("response_type", cmp.Or(of.ResponseType, "code"))
 	p.set(cmp.Or(of.AuthorizationClientIDParameter, of.ClientIDParameter, "client_id"), reg.ClientID)
 	for _, own := range []struct{ name, value string }{
 		{"redirect_uri", consentrules.RedirectParameter(of, r.RedirectURI)}, {"state", r.State},

@@ -42,6 +42,8 @@ type Registration struct {
 	// BeforeRevocation is set for a refresh that gets the live token for a revocation. Nothing checks a terminal refusal
 	// of that refresh again, so it needs more evidence.
 	BeforeRevocation bool
+	// RefreshExpiresAt is when the account's refresh token expires; zero: unknown.
+	RefreshExpiresAt time.Time
 	// Narrowing is what a narrow token is for. A token for more is a failure, see [model.TooBroad].
 	Narrowing model.Narrowing
 	// DefaultResource is the resource indicator of the account's default token, if each token has only one. If it
@@ -122,7 +124,7 @@ func notBound(a answer, g model.Grant) *model.Failure {
 // If the server refuses the request because it wants its own nonce in the DPoP proof, the
 // request is sent once more: such a refusal proves that the refresh token was not used. The
 // same holds for a redirect to another of the provider's own hosts, and for a refusal of an
-// optional redirect URI.
+// optional redirect URI or of an exchange of the refresh token.
 //
 // The error is always a *[model.Failure]. If the access token cannot be used and a new
 // refresh token came with it, the grant holds that refresh token beside the error.
@@ -143,6 +145,11 @@ func (c *Client) Refresh(ctx context.Context, reg Registration, refreshToken mod
 	p.setScopes(reg.Provider, scopes)
 	request := tokenRequest{params: p, at: refreshEndpoint(reg.Provider), secrets: [2]model.Secret{refreshToken}}
 	request.repeatable = !reg.Provider.Rotates()
+	if reg.exchangesRefreshToken(time.Now()) {
+		if g, err := c.token(ctx, reg, reg.refreshExchange(request)); !refusesExchange(g, err) {
+			return g, err
+		}
+	}
 	if isOptional {
 		return c.tokenWithOptionalRedirect(ctx, reg, request)
 	}

@@ -197,7 +197,7 @@ func TestNoAccountIsGivenUpOnHearsay(t *testing.T) {
 var special = []string{
 	"scope_parameter", "answer_scope_separator", "authorization_client_id_parameter", "client_id_parameter", "client_secret_parameter",
 	"grant_type_parameter", "code_parameter", "callback_code_parameter", "exchange_grant_type", "exchange_params", "exchange_callback_params", "extension_url",
-	"refresh_url", "refresh_grant_type", "refresh_token_parameter", "refresh_with_access_token", "token_request_method", "refresh_request_method",
+	"refresh_url", "refresh_grant_type", "refresh_exchange_grant_type", "response_type", "refresh_token_parameter", "refresh_with_access_token", "token_request_method", "refresh_request_method",
 	"token_headers", "token_params", "refresh_params", "token_path", "access_token_field", "refresh_token_field", "expires_in_field",
 	"refresh_expires_in_field", "scope_field", "token_type_field", "expires_in_unit", "refresh_expires_in_unit", "subject_field", "nonce_returned",
 	"scopes_returned_as", "scopes_not_returned",

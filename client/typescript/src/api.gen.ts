@@ -733,6 +733,8 @@ export type CatalogueOverrides = {
   token_params?: (Record<string, string> | null)
   /** The name of the parameter that carries the client id in an authorization request. Default: The value of `client_id_parameter`. */
   authorization_client_id_parameter?: (string | null)
+  /** The value of `response_type` in an authorization request, for a provider that has its own name for the authorization code flow. Default: `code`. */
+  response_type?: (string | null)
   /** The name of the parameter that carries the client id, in all requests. Default: `client_id`. */
   client_id_parameter?: (string | null)
   /** The name of the parameter that carries the client secret. Default: `client_secret`. */
@@ -775,6 +777,8 @@ export type CatalogueOverrides = {
   refresh_request_method?: ("POST" | "GET" | null)
   /** The grant type that grantd sends in a refresh request. Default: `refresh_token`. */
   refresh_grant_type?: (string | null)
+  /** The grant type that exchanges a refresh token for a new one, for a provider at which an ordinary refresh does not extend the grant. A refresh uses it, together with the integration's redirect URI, if the refresh token expires within ten days or at an unknown time. If the provider refuses that, grantd sends an ordinary refresh. */
+  refresh_exchange_grant_type?: (string | null)
   /** Which scopes each refresh request lists: those that the account was `granted`, or those that were `requested` for it. If grantd does not know them, as after an import, it lists those of the integration. At Microsoft Entra ID it lists none in that case, because Entra revokes the grant if a refresh asks for a scope that the person never approved. Default: `granted` at Microsoft Entra ID. Elsewhere, a refresh request lists no scopes. */
   refresh_scope?: ("granted" | "requested" | null)
   /** The name of the parameter that carries the refresh token. Default: `refresh_token`. */
@@ -3075,6 +3079,8 @@ export type Provider = {
   token_params?: Record<string, string>
   /** The name of the parameter that carries the client id in an authorization request. Default: The value of `client_id_parameter`. */
   authorization_client_id_parameter?: string
+  /** The value of `response_type` in an authorization request, for a provider that has its own name for the authorization code flow. Default: `code`. */
+  response_type?: string
   /** The name of the parameter that carries the client id, in all requests. Default: `client_id`. */
   client_id_parameter?: string
   /** The name of the parameter that carries the client secret. Default: `client_secret`. */
@@ -3117,6 +3123,8 @@ export type Provider = {
   refresh_request_method?: ("POST" | "GET")
   /** The grant type that grantd sends in a refresh request. Default: `refresh_token`. */
   refresh_grant_type?: string
+  /** The grant type that exchanges a refresh token for a new one, for a provider at which an ordinary refresh does not extend the grant. A refresh uses it, together with the integration's redirect URI, if the refresh token expires within ten days or at an unknown time. If the provider refuses that, grantd sends an ordinary refresh. */
+  refresh_exchange_grant_type?: string
   /** Which scopes each refresh request lists: those that the account was `granted`, or those that were `requested` for it. If grantd does not know them, as after an import, it lists those of the integration. At Microsoft Entra ID it lists none in that case, because Entra revokes the grant if a refresh asks for a scope that the person never approved. Default: `granted` at Microsoft Entra ID. Elsewhere, a refresh request lists no scopes. */
   refresh_scope?: ("granted" | "requested")
   /** The name of the parameter that carries the refresh token. Default: `refresh_token`. */

@@ -69,3 +69,9 @@
   if_changed: [api_base_url, api_base_urls]
   earlier:
     facts_request: {url: "https://id.getharvest.com/api/v2/accounts", list_path: accounts, fields: {harvest_account: id}}
+- entries: [arcgis]
+  if_changed: [refresh_grant_type, refresh_params, refresh_rotation]
+  earlier: {refresh_exchange_grant_type: null}
+- entries: [follow-up-boss]
+  if_changed: [authorization_url]
+  earlier: {response_type: null}

@@ -49,6 +49,7 @@ func checkRequests(wrong *fieldcheck.Problems, p *catalog.Provider) {
 	}
 	for _, n := range []catalog.NamedValue{
 		{Field: "exchange_grant_type", Value: p.ExchangeGrantType}, {Field: "extension_grant_type", Value: p.ExtensionGrantType}, {Field: "refresh_grant_type", Value: p.RefreshGrantType},
+		{Field: "refresh_exchange_grant_type", Value: p.RefreshExchangeGrantType},
 	} {
 		if n.Value != "" && !syntax.Identifier.MatchString(n.Value) {
 			wrong.Add(n.Field, "must be a grant type, such as refresh_token")
@@ -65,6 +66,10 @@ func checkRequests(wrong *fieldcheck.Problems, p *catalog.Provider) {
 	}
 	fieldcheck.TokenParams(wrong, "exchange_params", p.ExchangeParams, p)
 	consentrules.CheckExchangeCallbackParams(wrong, p)
+	consentrules.CheckResponseType(wrong, p.ResponseType)
+	if p.RefreshExchangeGrantType != "" && !p.Rotates() {
+		wrong.Clash("refresh_exchange_grant_type", "replaces refresh tokens, so it needs refresh_rotation rotating; take one out")
+	}
 	tokenrequest.CheckHeaders(wrong, p)
 	if p.RefreshWithAccessToken && p.RefreshRotation == catalog.NoRefresh {
 		wrong.Clash("refresh_with_access_token", "makes no sense with refresh_rotation none; take one out")

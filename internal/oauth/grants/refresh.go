@@ -42,6 +42,7 @@ func (c *Client) refresh(ctx context.Context, r model.TokenRequest) (model.Grant
 	}
 	reg.Sampled = c.sampling.wants(r.Integration)
 	reg.Describes = r.Describes
+	reg.RefreshExpiresAt = r.RefreshExpiresAt
 	reg.BeforeRevocation = !r.ChangedAt.IsZero()
 	if reg.Provider.NarrowsBy(catalog.NarrowByResource) {
 		reg.DefaultResource = resourcerules.Of(reg.Provider).ResourceToRefresh(r.Credential.Kind(), r.Facts)

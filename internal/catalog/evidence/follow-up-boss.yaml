@@ -1,0 +1,3 @@
+repositories:
+  public code, several repositories agree (2027-01-03):
+    response_type: auth_code
