@@ -1,11 +1,14 @@
 package catalog_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/catalogtest"
+	"github.com/grantd/grantd/internal/catalog/factrules"
+	"github.com/grantd/grantd/internal/catalog/profilerules"
 	waytable "github.com/grantd/grantd/tests/quirks/ways"
 )
 
@@ -34,5 +37,27 @@ func TestAListThatNamesProductsIsLimitedToOne(t *testing.T) {
 	}
 	if limited == 0 {
 		t.Error("no answer names a product")
+	}
+}
+
+func TestAnEntryThatLearnsAnIDNoticesAnotherAtAReconnect(t *testing.T) {
+	isID := func(fact string) bool { return strings.HasSuffix(fact, "_id") }
+	for _, p := range catalogtest.Builtin(t) {
+		learnsID := p.AuthorizationURL != "" && slices.ContainsFunc(factrules.Of(&p).Names(), isID)
+		if learnsID && p.SubjectField == "" && len(p.OrganisationID) == 0 {
+			t.Errorf("%s has an id among its facts, so it needs subject_field or organisation_id", p.ID)
+		}
+	}
+}
+
+func TestWhichEntriesCompareTheOrganisationWithTheirSubjectOrVariables(t *testing.T) {
+	for id, want := range map[string]bool{
+		"hubspot": true, "intercom": true, "notion": true, "quickbooks": true, "shopify": true, "slack": true, "zendesk": true,
+		"atlassian": false, "clickup": false, "close": false, "discord": false, "harvest": false, "ironclad": false, "webflow": false,
+	} {
+		entry := catalogtest.Entry(t, id)
+		if got := profilerules.ComparesOrganisation(&entry); got != want {
+			t.Errorf("%s: got %t", id, got)
+		}
 	}
 }

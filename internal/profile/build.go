@@ -58,6 +58,9 @@ func Build(entry *catalog.Provider, e Evidence) (model.Profile, map[string]strin
 		b.Known = model.Profile{}
 	}
 	p, elements := b.organisations()
+	if b.mustAskBeforeMoving(&p) {
+		p, elements = model.Profile{Organisations: p.Organisations, Undecided: true}, nil
+	}
 	p.Holder = holder
 	p.AtKnownSource = atKnownSource
 	if ListsOtherConsents(entry) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/grantd/grantd/internal/catalog/catalogtest"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -31,6 +32,8 @@ func TestWhatAConsentGivesAndWhenThePersonIsAsked(t *testing.T) {
 		"the chosen one has left":             {"a chosen", "b", "-a chosen", "b undecided", "b"},
 		"the imported one stays":              {"a chosen by facts", "a b", "a chosen by facts", "", "a b"},
 		"the imported one has left":           {"a chosen by facts", "b", "b", "", ""},
+		"another one is selected":             {"a", "b", "b", "b undecided", "b"},
+		"others replace several":              {"a b", "c", "c", "", ""},
 	} {
 		want := ""
 		for mode, expected := range []string{model.ChooseNever: c.never, model.ChooseIfUnclear: c.ifUnclear, model.ChooseAlways: c.always} {
@@ -65,6 +68,28 @@ func TestOnlyAnAccountThatHasAnOrganisationOfAnotherProductKeepsIt(t *testing.T)
 		e.Elements[0].IsOfOtherProduct = true
 		if p, facts := Build(companyEntry(), e); summary(p) != c.want || facts["company"] != c.wantFact {
 			t.Errorf("%s: %q with %v", name, summary(p), facts)
+		}
+	}
+}
+
+func TestAPersonIsAskedBeforeAnAccountWithoutAListMoves(t *testing.T) {
+	for name, c := range map[string]struct{ entry, known, person, company, want string }{
+		"the same company":              {"close", "a", "ada", "a", "a"},
+		"another company":               {"close", "a", "ada", "b", "b undecided"},
+		"no company is known":           {"close", "", "ada", "b", "b"},
+		"no company is named":           {"close", "a", "ada", "", ""},
+		"another person is refused":     {"close", "a", "bob", "b", "b"},
+		"the subject names the company": {"notion", "a", "ada", "b", "b"},
+	} {
+		entry := catalogtest.Entry(t, c.entry)
+		e := Evidence{
+			IsNew: true, Choice: model.ChooseIfUnclear, Known: known(c.known),
+			Statements: model.Statements{"answer.user_id": c.person, "answer.owner.user.id": c.person},
+			Facts:      map[string]string{"organization_id": c.company, "workspace_id": c.company},
+		}
+		e.Known.Holder.ID = "ada"
+		if p, _ := Build(&entry, e); summary(p) != c.want {
+			t.Errorf("%s: %q", name, summary(p))
 		}
 	}
 }

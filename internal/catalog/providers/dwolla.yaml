@@ -8,6 +8,7 @@ scope_separator: "|"
 access_token_lifetime_seconds: 3600
 # The answer tells it in refresh_expires_in.
 refresh_token_lifetime_seconds: 5184000
+subject_field: account_id
 facts:
   account_id: account_id
 sources:

@@ -14,6 +14,7 @@ token_body_format: form
 # keys made since 2025-03-12.
 authorization_params:
   prompt: consent
+subject_field: "{business_id}"
 callback_facts:
   business_id: businessId
   business_name: businessName

@@ -25,5 +25,6 @@ want:
   expires_in: 3600
   refresh_expires_in: 5184000
   scopes: ["send", "transactions"]
+  subject: "cb49b7a8-9c37-4de4-8ff9-fc416d7bda5c"
   facts:
     account_id: "cb49b7a8-9c37-4de4-8ff9-fc416d7bda5c"

@@ -23,6 +23,10 @@ refreshed:
 want:
   expires_in: 1200
   scopes: ["sme-company-file", "sme-sales"]
+  subject: "5d4b1ce0-bb9f-4f4c-9578-2b168b7295db"
+  refresh:
+    expires_in: 1200
+    scopes: ["sme-company-file", "sme-sales"]
   callback_facts:
     business_id: "5d4b1ce0-bb9f-4f4c-9578-2b168b7295db"
     business_name: "Acme Books"
