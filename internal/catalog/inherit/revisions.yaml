@@ -75,3 +75,6 @@
 - entries: [follow-up-boss]
   if_changed: [authorization_url]
   earlier: {response_type: null}
+- entries: [ebay] # The sandbox is at the same domain, and the production server would report success for its tokens.
+  if_changed: [token_url]
+  earlier: {revocation_url: null, introspection_url: null}

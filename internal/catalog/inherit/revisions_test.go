@@ -28,6 +28,7 @@ func TestSettingsInheritTheValuesThatTheyWereWrittenFor(t *testing.T) {
 		{"linear", "userinfo_url", `"https://own.example/me"`, "holder_id", `null`},
 		{"teamleader", "error_description_field", `"errors.0.title"`, "error_field", `null`},
 		{"adobe-sign", "token_url", `"https://api.{shard}.adobesign.us/oauth/v2/token"`, "callback_variables", `null`},
+		{"ebay", "token_url", `"https://api.sandbox.ebay.com/identity/v1/oauth2/token"`, "revocation_url", `null`},
 		{"arcgis", "refresh_rotation", `"static"`, "refresh_exchange_grant_type", `null`},
 		{"follow-up-boss", "authorization_url", `"https://own.example/authorize"`, "response_type", `null`},
 		{"harvest", "api_base_url", `"https://api.forecastapp.com"`, "facts_request", `{"url": "https://id.getharvest.com/api/v2/accounts", "list_path": "accounts", "fields": {"harvest_account": "id"}}`},

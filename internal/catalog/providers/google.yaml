@@ -102,6 +102,7 @@ api_base_urls:
   - https://pagespeedonline.googleapis.com
   - https://photoslibrary.googleapis.com
   - https://photospicker.googleapis.com
+  - https://lh3.googleusercontent.com/ppa # the files that a person has picked
   - https://playdeveloperreporting.googleapis.com
   - https://pubsub.googleapis.com
   - https://reseller.googleapis.com
@@ -180,6 +181,7 @@ notes:
   - A disconnect revokes what the person has granted to all OAuth clients of your Cloud project.
   - For an API at a host that the entry does not list, such as a regional one, set api_base_urls to all hosts that you use.
 sources:
+  - developers.google.com/photos/picker/guides/media-items, the token for a picked file; public code, several repositories agree on its host (2027-01-03)
   - npm googleapis 178.0.0, the hosts; general knowledge for those of Ads, Ad Manager, Gemini, Groups Settings, Photos and mybusiness (2027-01-02)
   - github.com/jaredhanson/passport-google-oauth2/issues/76 and others, the error page without scopes (2026-12-31)
   - general knowledge, login_hint and select_account (2026-12-31)

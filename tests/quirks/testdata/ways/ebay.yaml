@@ -1,6 +1,7 @@
 name: eBay
 anchors:
   - &source general knowledge (2027-01-02)
+  - &public public code, several repositories agree (2027-01-03)
   - &tokens
     body: '{"access_token":"{{access_token}}","token_type":"bearer","expires_in":7200,"refresh_token":"{{refresh_token}}"}'
 
@@ -12,6 +13,7 @@ ways:
     connect: consent
     account:
       credentials: {type: oauth2, access_token: "{{access_token}}", refresh_token: "{{refresh_token}}", expires_in: 7200}
+    want: {identity: known}
     authorize:
       source: *source
       url: https://auth.ebay.com/oauth2/authorize
@@ -34,4 +36,18 @@ ways:
         source: *source
         url: https://api.ebay.com/sell/inventory/v1/inventory_item
         headers: {Authorization: "Bearer {{access_token}}"}
-    no_revocation: {source: *source, why: The entry has no revocation endpoint.}
+    resources:
+      introspection:
+        source: *public
+        method: POST
+        body: form
+        url: https://api.ebay.com/identity/v1/oauth2/token/introspect
+        client: basic
+        params: {token: "*"}
+        answer: {body: '{"active":true,"sub":"seller-1","username":"acme"}'}
+    revoke:
+      source: *public
+      url: https://api.ebay.com/identity/v1/oauth2/token/revoke
+      client: basic
+      params: {token: "{{token}}"}
+      ends: token
