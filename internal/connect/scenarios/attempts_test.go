@@ -1,11 +1,13 @@
 package scenarios
 
 import (
+	"net/http"
 	"net/url"
 	"strings"
 	"testing"
 	"testing/synctest"
 
+	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/node/nodetest"
 	"github.com/grantd/grantd/tests/support/httpbrowser"
@@ -60,5 +62,30 @@ func TestSupportStaffSeeWhyANewCustomerHasNoAccount(t *testing.T) {
 			open(other, "/ui/search?q=hooli", "Nothing matches")
 			open(other, "/ui/tenants/initech", "There is no such tenant")
 		}
+	})
+}
+
+func TestAttemptsFollowAnAccountThatIsGivenToAUser(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.Start(t, nodetest.Options{Shards: 1})
+		c.PutConnectable()
+		c.Invite(wire.NewLink{Tenant: "acme", Account: "crm", Integration: nodetest.Integration}).Agree().Want("n1", connect.OutcomeDone)
+		keys := make(map[string]wire.Secret)
+		for _, user := range []string{"ann", "bob"} {
+			keys[user] = c.NewKey(wire.NewKey{Name: user, Tenant: "acme", User: user, Permissions: []string{wire.PermAccountsRead}})
+		}
+		want := func(user string, attempts int) {
+			t.Helper()
+			if list, err := c.API("n1", keys[user]).ConnectAttempts(t.Context(), "acme"); err != nil || len(list.Attempts) != attempts {
+				t.Errorf("%s sees %+v: %v", user, list, err)
+			}
+		}
+		want("bob", 1)
+		if w := c.Call("n1", nodetest.AdminKey, "PATCH /v1/accounts/acme/crm", `{"user":"ann"}`); w.Code != http.StatusOK {
+			t.Fatal(w.Body)
+		}
+		want("ann", 1)
+		want("bob", 0)
 	})
 }

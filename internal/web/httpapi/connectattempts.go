@@ -2,16 +2,18 @@ package httpapi
 
 import (
 	"cmp"
+	"errors"
 	"net/http"
 	"slices"
 
 	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/wire"
 )
 
-// listConnectAttempts answers GET /v1/tenants/{tenant}/connect-attempts. A key sees the links whose events it sees, and
-// a tenant outside its scope looks like one without links (I7).
+// listConnectAttempts answers GET /v1/tenants/{tenant}/connect-attempts. A key sees the links of the accounts that it
+// would see, and a tenant outside its scope looks like one without links (I7).
 func (a *api) listConnectAttempts(req *request) error {
 	tenant := req.r.PathValue("tenant")
 	_, err := req.query()
@@ -27,7 +29,13 @@ func (a *api) listConnectAttempts(req *request) error {
 	}
 	list := wire.ConnectAttemptList{Attempts: []wire.ConnectAttempt{}}
 	for _, attempt := range attempts {
-		list.Attempts = append(list.Attempts, connectAttemptOf(attempt))
+		// The account may have been given to a user since the link was made.
+		switch err := req.key.CheckTaken(&req.ctx, a.Accounts, attempt.Link.Ref); {
+		case err == nil, errors.Is(err, access.ErrShared):
+			list.Attempts = append(list.Attempts, connectAttemptOf(attempt))
+		case !errors.Is(err, model.ErrExists):
+			return err
+		}
 	}
 	return req.json(http.StatusOK, list)
 }
