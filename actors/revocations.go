@@ -39,7 +39,11 @@ func newRevoker(sh *shard) *revocation.Revoker {
 
 // Discard implements [model.AccountOperations].
 func (s *System) Discard(ctx context.Context, what model.Import) error {
-	return s.of(what.Ref).revoker.Discard(ctx, what)
+	var tokenID []byte
+	if s.tokenID != nil {
+		tokenID = s.sharedTokenID(ctx, &what, s.integration(what.Integration))
+	}
+	return s.of(what.Ref).revoker.Discard(ctx, what, tokenID)
 }
 
 // RevocationsOf returns what has become of the grants that an account has given up.

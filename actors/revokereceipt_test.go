@@ -95,9 +95,8 @@ func TestReceiptAndReportCountASharedGrantAsRevoked(t *testing.T) {
 				defer stop()
 				for _, id := range []string{"mail", "calendar", "drive", "mail"} {
 					b.link(b.consent(model.Ref{Tenant: "acme", ID: id}, consenter{"ada", "demo"}))
-					time.Sleep(time.Second)
 				}
-				for _, id := range []string{"drive", "calendar", "mail"} {
+				for _, id := range []string{"mail", "calendar", "drive"} {
 					r.disconnect(model.Ref{Tenant: "acme", ID: id}, model.RevokeAuto)
 					time.Sleep(time.Second)
 				}
@@ -110,7 +109,11 @@ func TestReceiptAndReportCountASharedGrantAsRevoked(t *testing.T) {
 					t.Fatal(err)
 				}
 				receipt := deleteTenant(t, o, "acme")
-				if !maps.Equal(receipt.Grants, map[string]int{wire.GrantRevoked: 3}) || model.CountLiving(receipt.OtherGrants) > 0 || len(b.alive()) > 0 {
+				want := map[string]int{wire.GrantRevoked: 3}
+				if reach == catalog.RevokesGrant { // The last account was never refreshed.
+					want = map[string]int{wire.GrantRevoked: 1, wire.GrantKept: 2}
+				}
+				if !maps.Equal(receipt.Grants, want) || model.CountLiving(receipt.OtherGrants) > 0 || len(b.alive()) > 0 {
 					t.Errorf("the receipt has %v and %v, and %v live", receipt.Grants, receipt.OtherGrants, b.alive())
 				}
 				if !maps.Equal(report.Totals, receipt.Grants) || !maps.Equal(report.OtherGrants, receipt.OtherGrants) {

@@ -113,6 +113,12 @@ func TestARepeatedTokenIsSparedAlthoughThePersonIsUnknown(t *testing.T) {
 					in.Subject, in.GrantID = nil, nil
 					b.link(in)
 				}
+				unconfirmed := b.consent(model.Ref{Tenant: "initech", ID: "crm"}, consenter{"somebody", "demo"})
+				unconfirmed.Subject, unconfirmed.GrantID = nil, nil
+				if err := r.system.Discard(t.Context(), unconfirmed); err != nil {
+					t.Fatal(err)
+				}
+				time.Sleep(time.Minute)
 				for i, ref := range refs {
 					r.disconnect(ref, model.RevokeAuto)
 					time.Sleep(time.Minute)

@@ -17,6 +17,9 @@ import (
 // Some providers revoke a grant only with a live access token. If that of a disconnected account has
 // expired, the revoker trades the refresh token for another one first. The stored revocation has the
 // claim meanwhile, and the new tokens before they are used.
+//
+// A refresh also explains an unrecognised refusal by a provider that revokes whole grants. The request for another of
+// the person's accounts may have revoked the grant already, and retries would then hold a deletion up for a day.
 
 // errRefreshing: the refresh token may be in use by a request that began before the disconnect, or
 // under another leader.
@@ -26,14 +29,18 @@ var errRefreshing = errors.New("a refresh of the grant may be under way")
 func (r *Revoker) revoke(ctx context.Context, v model.Revocation) (model.Revocation, error) {
 	in, err := r.cfg.Integrations.IntegrationAt(v.Account.Integration, v.Account.UpdatedAt)
 	canRenew := v.Account.HasRefreshToken() && v.Account.MayRefresh()
-	if err != nil || !revocationrules.Of(&in.Entry).RevokesLiveTokens() || !canRenew {
+	if err != nil || !canRenew {
 		return v, r.ask(ctx, v)
 	}
+	rules := revocationrules.Of(&in.Entry)
 	var refused error
-	if v.Account.CanServe(0, time.Now()) { // If the token is refused, it may have expired early.
+	if !rules.RevokesLiveTokens() || v.Account.CanServe(0, time.Now()) {
 		refused = r.ask(ctx, v)
 		wasRenewed := v.Account.Credential.LastRefreshAt.After(v.Since)
-		if !isRefusal(refused) || wasRenewed && !isFinal(refused, &v) {
+		isUnexplained := isRefusal(refused) && !isFinal(refused, &v)
+		mayHaveExpiredEarly := rules.RevokesLiveTokens() && isRefusal(refused) && (!wasRenewed || !isUnexplained)
+		mayBeRevoked := rules.RevokesWholeGrant() && isUnexplained && !wasRenewed
+		if !mayHaveExpiredEarly && !mayBeRevoked {
 			return v, refused
 		}
 	}

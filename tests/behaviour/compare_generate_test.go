@@ -58,7 +58,7 @@ func releasedScriptOf(seed uint64) script {
 func releasedWayOutOf(seed uint64) script {
 	s := wayOutOf(seed)
 	s.hasTinyCaches = false
-	s.variants = slices.DeleteFunc(s.variants, func(variant string) bool { return variant == "refuses-invalid" })
+	s.variants = slices.DeleteFunc(s.variants, func(variant string) bool { return strings.HasSuffix(variant, "-invalid") })
 	s.steps = slices.DeleteFunc(s.steps, isKind("revocations-fail", "identity-fails"))
 	return s
 }

@@ -57,6 +57,9 @@ func wayOutOf(seed uint64) script {
 	if seed%7 == 1 {
 		g.variants = append(g.variants, "refuses-invalid")
 	}
+	if seed%7 == 2 && g.mode == stricttest.OneGrant && !slices.Contains(g.variants, "unknown-reach") {
+		g.variants = append(g.variants, "forgets-invalid")
+	}
 	g.repeatsTokens = (g.mode == stricttest.Independent || g.mode == stricttest.OneGrant) && g.oneIn(3)
 	kinds := g.drawKinds()
 	g.add("link")

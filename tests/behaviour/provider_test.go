@@ -88,6 +88,7 @@ var variantSettings = map[string]string{
 	"keeps-replaced":  `{"revoke_replaced_grants":null}`,
 	"further-secrets": `{"answer_secrets":{"user_token":"user_token"}}`,
 	"refuses-invalid": `{"error_description_field":"error_description","terminal_errors":["This_application_is_not_connected"]}`,
+	"forgets-invalid": `{}`, // The entry does not describe the 404.
 	"own-servers": `{"token_url":"https://{region}.market.test/token","revocation_url":"https://{region}.market.test/revoke",
 		"userinfo_url":"https://{region}.market.test/me","url_variables":{"region":"us"},"url_variable_patterns":{"region":"[a-z]+"}}`, // one for each tenant
 
@@ -144,7 +145,8 @@ func (p *player) detailsOf(s scriptStep, owner string) stricttest.Details {
 		Series: s.trait("series") + s.trait("region") + s.trait("token_type"), Omits: s.list("omits"),
 		Lifetime: s.duration("lifetime", 0), SubjectVaries: p.is("varying-sub"), IsRefused: s.has("invalid-code"), IsReusable: s.has("reusable"),
 		RepeatsTokens: s.has("same-tokens"), HasFurtherSecret: p.is("further-secrets") && s.kind != "import",
-		RefusesOnceInvalid: p.is("refuses-invalid"),
+		RefusesOnceInvalid:    p.is("refuses-invalid"),
+		IsNotFoundOnceInvalid: p.is("forgets-invalid"),
 		Fields: map[string]any{
 			"owner": "owner-" + owner, "member": cmp.Or(s.trait("member"), owner), "orgs": organisations, "token_type": cmp.Or(s.trait("token_type"), "Bearer"),
 		},

@@ -31,6 +31,7 @@ var knownWaysOut = map[string]string{
 	"the last account has invalid tokens":        "one-grant refuses-invalid way-out; link ada acme/a; uninstall ada silent; link ada acme/b; disconnect acme/b; delete acme/a",
 	"they are accepted silently":                 "one-grant way-out; link ada acme/a; uninstall ada silent; link ada acme/b; disconnect acme/b; revoke-all",
 	"a deletion meets them last":                 "one-grant way-out; link ada acme/b; uninstall ada silent; link ada acme/a; delete acme/a",
+	"the second account's token is not found":    "one-grant forgets-invalid way-out; link ada acme/a; link ada acme/b; delete acme/a",
 	"a link follows an unnoticed uninstall":      "one-grant way-out; link ada acme/a; uninstall ada silent; link ada acme/a confirm_url; wait; delete acme/a",
 	"an unverified person's account leaves":      "one-grant way-out; link bob acme/a; link ada globex/a; identity-fails; link ada acme/a allow_other_identity; disconnect acme/a",
 	"an unverified person's account stays":       "one-grant way-out; link bob acme/a; link ada globex/a; identity-fails; link ada acme/a allow_other_identity; disconnect globex/a",

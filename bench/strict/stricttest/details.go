@@ -22,6 +22,8 @@ type Details struct {
 	RepeatsTokens bool
 	// RefusesOnceInvalid answers the revocation of the invalid grant with invalid_client, as Stripe does.
 	RefusesOnceInvalid bool
+	// IsNotFoundOnceInvalid answers that revocation with 404 and no known error.
+	IsNotFoundOnceInvalid bool
 	// HasFurtherSecret adds the field "user_token" to the tokens.
 	HasFurtherSecret bool
 }

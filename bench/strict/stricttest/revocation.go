@@ -81,6 +81,11 @@ func (m *Market) revoke(w http.ResponseWriter, named Grant) {
 		writeJSON(w, map[string]string{"error": "invalid_client", "error_description": "This application is not connected to " + named.Owner})
 		return
 	}
+	if named.Invalidated != "" && m.details[named.Code].IsNotFoundOnceInvalid {
+		w.WriteHeader(http.StatusNotFound)
+		writeJSON(w, map[string]string{"message": "Not Found"})
+		return
+	}
 	reachesAll := m.mode != Independent && named.Invalidated == ""
 	for _, g := range m.grants {
 		isReached := g.Name == named.Name || reachesAll && g.Owner == named.Owner

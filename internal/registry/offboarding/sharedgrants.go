@@ -7,7 +7,6 @@ import (
 
 	"github.com/grantd/grantd/internal/catalog/revocationrules"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/time/instant"
 )
 
 // Where a revocation reaches all that a person has authorised, only the last of the person's accounts asks the provider.
@@ -86,7 +85,7 @@ func (r *outcomeReader) readRevokedGrants(ctx context.Context) (map[string][]who
 			if err != nil || status.Outcome != model.GrantRevoked || status.wasInvalid {
 				return err
 			}
-			w := wholeRevocation{at: status.At, workedAt: instant.Max(a.Credential.LastRefreshAt, connectedAt(&a))}
+			w := wholeRevocation{at: status.At, workedAt: a.Credential.LastRefreshAt} // An import or a late confirmation can bring an invalid token.
 			if r.refusesInvalidTokens(&a.Account) {
 				w.workedAt = w.at
 			}
