@@ -61,13 +61,16 @@ func (a connectAttempt) Result() status {
 // LinkState says whether the link still works.
 func (a connectAttempt) LinkState() string {
 	if a.Ended == "" && !a.IsConnected() {
-		return "The person can still finish."
+		return "The link still works."
 	}
 	return linkEndings[a.Ended]
 }
 
-// Hint names the usual causes of an attempt that has stopped without a failure.
+// Hint names the way out for a successor, or the usual causes of an attempt that has stopped without a failure.
 func (a connectAttempt) Hint() string {
+	if a.Result().Look == "bad" && a.Failures[0].Reason == string(wire.CodeOtherIdentity) {
+		return "If this person is a successor, let them take the account over with a link from the account's page."
+	}
 	if a.Stage != wire.StageAtProvider || a.Result().Look == "bad" {
 		return ""
 	}
