@@ -92,6 +92,8 @@ func (r *Revoker) noteRefused(d *protocol.Draft, refused model.Account, why mode
 		d.After.OtherGrants.Add(model.OtherUnidentified, 1)
 	case d.Rec.State != model.StateDisconnected && r.revocationCovers(d.Rec, &refused):
 		d.After.OtherGrants.Add(model.OtherCovered, 1)
+		// The account's tokens are older. If the person has removed the app in between, their revocation reaches nothing.
+		d.After.OtherGrants.Add(model.OtherUnconfirmed, 1)
 	case d.Rec.State == model.StateDisconnected && why != model.RefusedOtherPerson: // No disconnect will follow.
 		d.After.OtherGrants.Add(model.OtherNotKept, 1)
 	default:

@@ -8,7 +8,7 @@ type OtherOutcome string
 // The outcomes. They are stored, and all but [OtherCovered] are part of signed reports.
 const (
 	OtherRevoked OtherOutcome = "revoked"
-	// OtherCovered counts earlier consents that a revocation of the present grant revokes too. Only caps count them.
+	// OtherCovered counts further consents to the present grant, where a person has only one. Only caps count them.
 	OtherCovered OtherOutcome = "covered"
 
 	OtherRemembered   OtherOutcome = "remembered"   // its tokens are kept for a revocation
@@ -19,7 +19,7 @@ const (
 	OtherNotWanted    OtherOutcome = "not_wanted"   // the account was disconnected with revoke=never
 	OtherMoved        OtherOutcome = "moved"        // it is from before a move to another integration
 	OtherDisconnected OtherOutcome = "disconnected" // an earlier disconnect did not revoke it
-	OtherUnconfirmed  OtherOutcome = "unconfirmed"  // it came from a link that nobody confirmed
+	OtherUnconfirmed  OtherOutcome = "unconfirmed"  // it came from a link, and no account got it
 	OtherRefused      OtherOutcome = "refused"      // by the provider, or it did not answer for a day
 	OtherNoWay        OtherOutcome = "no_way"       // the provider has no way to revoke it
 	OtherRefreshing   OtherOutcome = "refreshing"   // a refresh may have replaced the tokens that were revoked

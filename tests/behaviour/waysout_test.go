@@ -33,6 +33,8 @@ var knownWaysOut = map[string]string{
 	"a deletion meets them last":                 "one-grant way-out; link ada acme/b; uninstall ada silent; link ada acme/a; delete acme/a",
 	"the second account's token is not found":    "one-grant forgets-invalid way-out; link ada acme/a; link ada acme/b; delete acme/a",
 	"a link follows an unnoticed uninstall":      "one-grant way-out; link ada acme/a; uninstall ada silent; link ada acme/a confirm_url; wait; delete acme/a",
+	"a duplicate follows an unnoticed uninstall": "one-grant way-out; link ada acme/a; uninstall ada silent; link ada acme/b refuse; revoke-all; delete acme/a",
+	"such a duplicate waits for a confirmation":  "one-token refuses-invalid way-out; link ada acme/a; uninstall ada silent; link ada acme/b refuse confirm_url; confirm; delete acme/a",
 	"an unverified person's account leaves":      "one-grant way-out; link bob acme/a; link ada globex/a; identity-fails; link ada acme/a allow_other_identity; disconnect acme/a",
 	"an unverified person's account stays":       "one-grant way-out; link bob acme/a; link ada globex/a; identity-fails; link ada acme/a allow_other_identity; disconnect globex/a",
 	"a firewall blocks for most of a day":        "independent way-out; link ada acme/a; revocations-fail with=firewall for=21h; delete acme/a",
