@@ -39,11 +39,7 @@ func newRevoker(sh *shard) *revocation.Revoker {
 
 // Discard implements [model.AccountOperations].
 func (s *System) Discard(ctx context.Context, what model.Import) error {
-	var tokenID []byte
-	if s.tokenID != nil {
-		tokenID = s.sharedTokenID(ctx, &what, s.integration(what.Integration))
-	}
-	return s.of(what.Ref).revoker.Discard(ctx, what, tokenID)
+	return s.of(what.Ref).revoker.Discard(ctx, what)
 }
 
 // RevocationsOf returns what has become of the grants that an account has given up.
@@ -123,6 +119,14 @@ func (r revokerAccounts) IdentifyGrant(ctx context.Context, rec *model.Account) 
 		return false
 	}
 	return found.PersonIncomplete && canBeAsked(in) && rec.CanServe(0, time.Now())
+}
+
+func (r revokerAccounts) SharedTokenID(ctx context.Context, what *model.Import) []byte {
+	sys := r.shard.sys
+	if sys.tokenID == nil {
+		return nil
+	}
+	return sys.sharedTokenID(ctx, what, sys.integration(what.Integration))
 }
 
 func (r revokerAccounts) IsBeingDeleted(rec *model.Account) bool {

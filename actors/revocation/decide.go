@@ -96,9 +96,8 @@ func decideByOwnAccount(f *facts) decision {
 		return decision{action: giveUp, reason: model.ReasonGrantShared, detail: "the account may have the same grant"}
 	case !isDiscarded && f.mayRevokeNewGrant():
 		willBeResumed := f.isUndeferredDisconnect() && f.ownHoldsGrant()
-		needsOwnRevocation := f.outlivesOtherRevocations() || f.revokesSingleTokens()
 		const detail = "the account was authorised again, and may have the same grant"
-		return decision{action: f.keepIf(willBeResumed && needsOwnRevocation), reason: model.ReasonReauthorised, detail: detail}
+		return decision{action: f.keepIf(willBeResumed && f.needsOwnRevocation()), reason: model.ReasonReauthorised, detail: detail}
 	}
 	if !f.SparesOthers() {
 		return decision{action: revoke}
@@ -138,7 +137,7 @@ func spareHolders(f *facts) decision {
 	if f.Origin == model.OriginReplaced {
 		return spareHoldersOfReplaced(f)
 	}
-	d := decision{action: f.keepIf(f.outlivesOtherRevocations() || f.needsOwnRequest()), reason: model.ReasonGrantShared, isSpared: true}
+	d := decision{action: f.keepIf(f.needsOwnRevocation()), reason: model.ReasonGrantShared, isSpared: true}
 	switch {
 	case f.others.wereGivenToken:
 		d = decision{action: giveUp, reason: model.ReasonGrantShared, detail: "another account was given the same token, and a revocation would end it"}
@@ -201,5 +200,5 @@ func (f *facts) mayReleaseOthers() bool {
 	if f.revokesSingleTokens() {
 		return f.isUndeferredDisconnect()
 	}
-	return !f.SparesOthers() && f.outlivesOtherRevocations() && !waitsForOwnAccount(&f.Revocation, f.own)
+	return !f.SparesOthers() && f.needsOwnRevocation() && !waitsForOwnAccount(&f.Revocation, f.own)
 }

@@ -17,8 +17,8 @@ import (
 // it was meant for may not exist, so its history is not written. The outcome is stored with that account, or else
 // by [Config.RecordAccountless].
 
-// Discard stores the revocation of a grant that no account gets. tokenID is for its record, and may be nil.
-func (r *Revoker) Discard(ctx context.Context, what model.Import, tokenID []byte) error {
+// Discard stores the revocation of a grant that no account gets.
+func (r *Revoker) Discard(ctx context.Context, what model.Import) error {
 	now := time.Now().UTC()
 	slots := model.Pack(what.Credential)
 	if err := r.cfg.Accounts.EnsureOwned(ctx); err != nil {
@@ -34,7 +34,7 @@ func (r *Revoker) Discard(ctx context.Context, what model.Import, tokenID []byte
 		Scopes:     model.Scopes{Granted: what.Scopes, Requested: what.RequestedScopes},
 		Grant:      model.GrantIdentity{ID: what.GrantID, SecondID: what.SecondGrantID},
 	}
-	rec.Imports.TokenID = tokenID
+	rec.Imports.TokenID = r.cfg.Accounts.SharedTokenID(ctx, &what)
 	if err := imports.Seal(&rec, r.cfg.Secrets, slots.Access, slots.Renewal); err != nil {
 		return err
 	}

@@ -64,6 +64,8 @@ type Accounts interface {
 	HasPossibleHolder(ctx context.Context, v *model.Revocation) (bool, error)
 	// LookUpUnidentified has the provider asked for the people of the accounts of HasUnidentified, at a bounded rate.
 	LookUpUnidentified(ctx context.Context, v *model.Revocation)
+	// SharedTokenID returns the id under which accounts with the same token as a grant are found, or nil if it needs none.
+	SharedTokenID(ctx context.Context, what *model.Import) []byte
 	// IsBeingDeleted reports whether the account's tenant or its user is being deleted.
 	IsBeingDeleted(rec *model.Account) bool
 }

@@ -33,18 +33,13 @@ func (f *facts) revokesSingleTokens() bool {
 // mayReachPerson reports whether the grant's person is known, and a revocation may reach that person's other accounts.
 func (f *facts) mayReachPerson() bool { return len(f.Account.Grant.ID) > 0 && mayRevokeOthers(f.in) }
 
-// outlivesOtherRevocations reports whether the tokens may still be valid after the person's last account has revoked its own.
-func (f *facts) outlivesOtherRevocations() bool {
-	rules := revocationrules.Of(&f.in.Entry)
-	reachesAllHolders := len(f.Account.Grant.SecondID) == 0 || rules.RevocationClients != ""
-	lastRevokesAll := rules.RevokesWholeGrant() && reachesAllHolders
-	return mayRevokeOthers(f.in) && !lastRevokesAll
-}
-
-// needsOwnRequest reports whether a deletion presents these tokens too when the grant's last account leaves. That
-// account's tokens may be from before an unnoticed uninstall, and most providers accept an invalid token silently.
-func (f *facts) needsOwnRequest() bool {
-	return f.isOwnRevokedByDeletion && mayRevokeOthers(f.in) && !revocationrules.Of(&f.in.Entry).RevokesLiveTokens()
+// needsOwnRevocation reports whether the tokens of a shared grant are presented too when its last account leaves. If
+// they are probably covered, only a deletion does that, because it leaves no account for a later report to list.
+func (f *facts) needsOwnRevocation() bool {
+	anyHolder := revocationrules.Evidence{SharesOnlySecondID: len(f.Account.Grant.SecondID) > 0}
+	coverage := revocationrules.Of(&f.in.Entry).Coverage(anyHolder)
+	mayOutlive := coverage == revocationrules.NotCovered || coverage == revocationrules.CoveredIfValid && f.isOwnRevokedByDeletion
+	return mayOutlive && canRevoke(f.in)
 }
 
 func (f *facts) isLeaked() bool { return f.Choice == model.RevokeLeaked && !f.SparesOthers() }

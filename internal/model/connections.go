@@ -113,6 +113,29 @@ type ConnectionEntry struct {
 	Kind ConnectionKind
 }
 
+// ConnectedAt returns when the account last got a credential from a consent or an import. It is zero if the log is nil,
+// or has no such entry.
+func (l *ConnectionLog) ConnectedAt() time.Time {
+	return l.newest(func(kind ConnectionKind) bool { return kind != ConnectionDisconnected })
+}
+
+// DisconnectedAt is like [ConnectionLog.ConnectedAt] for the last disconnect.
+func (l *ConnectionLog) DisconnectedAt() time.Time {
+	return l.newest(func(kind ConnectionKind) bool { return kind == ConnectionDisconnected })
+}
+
+func (l *ConnectionLog) newest(matches func(ConnectionKind) bool) time.Time {
+	if l == nil {
+		return time.Time{}
+	}
+	for _, entry := range l.Entries {
+		if matches(entry.Kind) {
+			return entry.At
+		}
+	}
+	return time.Time{}
+}
+
 // ConnectionLog returns nil if the account has no log yet, or comes from a node of an earlier version.
 func (v *AccountView) ConnectionLog() *ConnectionLog {
 	stored := &v.Connections

@@ -72,3 +72,22 @@ func TestALogClaimsOnlyWhatIsKnown(t *testing.T) {
 		}
 	}
 }
+
+func TestALogHasTheLastConnectAndDisconnect(t *testing.T) {
+	entries := []ConnectionEntry{
+		{minute(4), ConnectionDisconnected}, {minute(3), ConnectionImported}, {minute(2), ConnectionDisconnected}, {minute(1), ConnectionConnected},
+	}
+	for _, c := range []struct {
+		log                     *ConnectionLog
+		connected, disconnected time.Time
+	}{
+		{log: nil},
+		{log: &ConnectionLog{Entries: entries[3:]}, connected: minute(1)},
+		{&ConnectionLog{Entries: entries[1:]}, minute(3), minute(2)},
+		{&ConnectionLog{Entries: entries}, minute(3), minute(4)},
+	} {
+		if !c.log.ConnectedAt().Equal(c.connected) || !c.log.DisconnectedAt().Equal(c.disconnected) {
+			t.Errorf("%+v: connected at %v, disconnected at %v", c.log, c.log.ConnectedAt(), c.log.DisconnectedAt())
+		}
+	}
+}

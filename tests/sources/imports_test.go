@@ -174,7 +174,7 @@ var importRules = []importRule{
 	{folder: "internal/backup/schedule", ours: []string{"internal/backup", "internal/time/retry", "internal/audit/signature"}, never: []string{raft, memberlist}},
 	{folder: "internal/fencing", ours: []string{"wire", "internal/model", "internal/time/retry", "internal/audit/signature", "storage", "cluster", "internal/backup"}},
 	{folder: "internal/monitoring/health", ours: []string{"wire", "internal/display/revocationtext", "internal/model", "internal/audit/retention", "internal/monitoring/apioutage"}, neverItself: []string{"net"}, never: []string{"net/http"}},
-	{folder: "internal/registry/offboarding", ours: []string{"internal/model", "internal/time/retry", "wire", "internal/audit/signature", "internal/catalog", "internal/integration", "internal/registry"}, never: []string{pebble, raft, memberlist}},
+	{folder: "internal/registry/offboarding", ours: []string{"internal/model", "internal/time/instant", "internal/time/retry", "wire", "internal/audit/signature", "internal/catalog", "internal/integration", "internal/registry"}, never: []string{pebble, raft, memberlist}},
 	{folder: "client", ours: []string{"wire", "internal/audit/actions", "cluster/ring", "internal/model", "internal/input/baseurl", "internal/verdict", "internal/input/textfile"}},
 	{folder: "internal/moving/importing", ours: []string{"wire", "client", "internal/moving/accountfile", "internal/moving/adoption"}},
 	{folder: "internal/moving/fromnango", ours: []string{"wire", "client", "internal/input/clean", "internal/moving/accountfile"}},

@@ -82,14 +82,7 @@ func (e *Evidence) disconnectedAt() time.Time {
 	if line := e.lastDisconnect(); line != nil {
 		return line.At
 	}
-	if log := e.Account.ConnectionLog(); log != nil {
-		for _, entry := range log.Entries {
-			if entry.Kind == model.ConnectionDisconnected {
-				return entry.At
-			}
-		}
-	}
-	return time.Time{}
+	return e.Account.ConnectionLog().DisconnectedAt()
 }
 
 // summaries returns the stored outcomes, newest first.

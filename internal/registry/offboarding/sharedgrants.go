@@ -1,19 +1,19 @@
 package offboarding
 
 import (
+	"bytes"
 	"context"
 	"sync"
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog/revocationrules"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/time/instant"
 )
 
 // Where a revocation reaches all that a person has authorised, only the last of the person's accounts asks the provider.
-// The history of the others says that their revocation was skipped.
-//
-// That request reaches nothing if the person has removed the app since the last account's token worked, and most providers
-// answer it with a success all the same (RFC 7009 section 2.2). So it counts only for consents from before that time.
+// The history of the others says that their revocation was skipped, and [revocationrules.Rules.Coverage] whether that
+// request has reached them.
 
 // revokedGrants has the grants that were revoked as a whole through an account of a job.
 type revokedGrants struct {
@@ -25,31 +25,26 @@ type revokedGrants struct {
 
 // wholeRevocation is one account's revocation of a whole grant.
 type wholeRevocation struct {
+	rules    revocationrules.Rules
+	grantID  []byte
 	at       time.Time
-	workedAt time.Time // when that account's token was last known to be valid
+	workedAt time.Time // of the last refresh, because an import or a late confirmation can bring an invalid token
 }
 
 // covers reports whether it has invalidated the tokens of another account of the grant.
 func (w wholeRevocation) covers(a *model.AccountView) bool {
-	return !w.at.Before(a.UpdatedAt) && !w.workedAt.Before(connectedAt(a))
-}
-
-// connectedAt returns when an account last got a credential from a consent or an import.
-func connectedAt(a *model.AccountView) time.Time {
-	if log := a.ConnectionLog(); log != nil {
-		for _, entry := range log.Entries {
-			if entry.Kind != model.ConnectionDisconnected {
-				return entry.At
-			}
-		}
-	}
-	return a.CreatedAt
+	coverage := w.rules.Coverage(revocationrules.Evidence{
+		SharesOnlySecondID: !bytes.Equal(w.grantID, a.Grant.ID),
+		WorkedAt:           w.workedAt,
+		OtherConnectedAt:   instant.Max(a.ConnectionLog().ConnectedAt(), a.CreatedAt),
+	})
+	return coverage == revocationrules.Covered && !w.at.Before(a.UpdatedAt)
 }
 
 // revokedThroughOthers returns when an account's grant was revoked after its disconnect; zero: it was not. It reads the
 // job's accounts when it first needs them.
 func (r *outcomeReader) revokedThroughOthers(ctx context.Context, a *model.AccountView) (time.Time, error) {
-	ids := r.wholeGrantIDs(&a.Account)
+	_, ids := r.wholeGrant(&a.Account)
 	if len(ids) == 0 {
 		return time.Time{}, nil
 	}
@@ -77,7 +72,7 @@ func (r *outcomeReader) readRevokedGrants(ctx context.Context) (map[string][]who
 			return nil, err
 		}
 		err = each(page.Accounts, func(a model.AccountView) error {
-			ids := r.wholeGrantIDs(&a.Account)
+			rules, ids := r.wholeGrant(&a.Account)
 			if len(ids) == 0 {
 				return nil
 			}
@@ -85,10 +80,7 @@ func (r *outcomeReader) readRevokedGrants(ctx context.Context) (map[string][]who
 			if err != nil || status.Outcome != model.GrantRevoked || status.wasInvalid {
 				return err
 			}
-			w := wholeRevocation{at: status.At, workedAt: a.Credential.LastRefreshAt} // An import or a late confirmation can bring an invalid token.
-			if r.refusesInvalidTokens(&a.Account) {
-				w.workedAt = w.at
-			}
+			w := wholeRevocation{rules: rules, grantID: a.Grant.ID, at: status.At, workedAt: a.Credential.LastRefreshAt}
 			mu.Lock()
 			defer mu.Unlock()
 			for _, id := range ids {
@@ -103,22 +95,21 @@ func (r *outcomeReader) readRevokedGrants(ctx context.Context) (map[string][]who
 	return revoked, nil
 }
 
-func (o *Offboarding) refusesInvalidTokens(a *model.Account) bool {
+// wholeGrant returns the rules and the ids of a disconnected account's grant. It returns no ids unless the provider
+// revokes whole grants.
+func (o *Offboarding) wholeGrant(a *model.Account) (rules revocationrules.Rules, ids []string) {
 	in, ok := o.Owned.Integrations.Integration(a.Integration)
-	return ok && revocationrules.Of(&in.Entry).RevokesLiveTokens()
-}
-
-// wholeGrantIDs returns the ids of all that a revocation of a disconnected account's grant is known to reach.
-func (o *Offboarding) wholeGrantIDs(a *model.Account) []string {
-	in, ok := o.Owned.Integrations.Integration(a.Integration)
-	revokesGrant := ok && revocationrules.Of(&in.Entry).RevokesWholeGrant()
-	switch {
-	case !revokesGrant || a.State != model.StateDisconnected || len(a.Grant.ID) == 0:
-		return nil
-	case in.Entry.RevocationClients != "" && len(a.Grant.SecondID) > 0:
-		return []string{string(a.Grant.ID), string(a.Grant.SecondID)}
+	if !ok || a.State != model.StateDisconnected || len(a.Grant.ID) == 0 {
+		return rules, nil
 	}
-	return []string{string(a.Grant.ID)}
+	rules = revocationrules.Of(&in.Entry)
+	switch {
+	case !rules.RevokesWholeGrant():
+		return rules, nil
+	case len(a.Grant.SecondID) > 0:
+		return rules, []string{string(a.Grant.ID), string(a.Grant.SecondID)}
+	}
+	return rules, []string{string(a.Grant.ID)}
 }
 
 func addCounts(sum, more map[string]int) {
