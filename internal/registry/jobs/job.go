@@ -42,6 +42,9 @@ type Job struct {
 	// Restored is set for a deletion that a restore repeats. The first one has revoked the grants, so this one waits
 	// for no provider, and can finish in a quiet cluster.
 	Restored bool `json:"restored,omitempty"`
+	// CountedUntil is the time of the last disconnect that Grants had when StageRemoving began, and at least AskedAt.
+	// It is zero if an earlier version has written the job.
+	CountedUntil time.Time `json:"counted_until,omitzero"`
 	// Removed are the ids of a deleted user's accounts, until their copies are erased.
 	Removed []string `json:"removed,omitempty"`
 	// Emptied is set when only copies are left for a deletion to erase. It is no stage, because an earlier version

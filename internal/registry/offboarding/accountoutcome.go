@@ -21,6 +21,7 @@ type accountOutcome struct {
 	// needsDisconnect is set if the job may have missed the account, or one of its grants.
 	needsDisconnect bool
 	wasInvalid      bool // see [model.RevocationSummary.WasInvalid]
+	disconnectedAt  time.Time
 }
 
 // outcomeReader reads the outcomes of a job's accounts, for one pass. Reports, receipts and the job's progress all count
@@ -84,6 +85,7 @@ func (r *outcomeReader) ownOutcome(ctx context.Context, a model.AccountView) (ac
 // outcomeFor picks the outcome of the grant that a job is about, once the account no longer holds that.
 func outcomeFor(j jobs.Job, a *model.Account, found *model.AccountRevocations, lines []model.NumberedLine) accountOutcome {
 	out := accountOutcome{others: found.Others, needsDisconnect: found.IsDisconnected && a.OtherGrants.Revoking}
+	out.disconnectedAt = found.DisconnectedAt
 	isNewer := a.CreatedAt.After(j.AskedAt)
 	replaced, wasReplaced := model.ReplacedSince(lines, j.AskedAt)
 	wasDisconnectedSince := !found.DisconnectedAt.Before(j.AskedAt.Truncate(time.Millisecond)) // The connection log is no finer.

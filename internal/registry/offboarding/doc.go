@@ -14,7 +14,8 @@
 //
 // A job is a record in the registry ([jobs.Job]). The leader of the meta group does the work
 // in small steps (work.go), and notes after each how far it is. disconnect.go, outcomes.go and
-// remove.go have the steps of the three stages. report.go writes the signed report.
+// remove.go have the steps of the three stages, and late.go counts the accounts that arrive during the last one.
+// report.go writes the signed report.
 //
 // Package actors destroys the tokens and revokes the grants.
 package offboarding

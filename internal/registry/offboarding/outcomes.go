@@ -6,6 +6,7 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/jobs"
+	"github.com/grantd/grantd/internal/time/instant"
 )
 
 // countOutcomes looks at the next accounts, and counts what became of their grants. Package actors
@@ -33,7 +34,7 @@ func (o *Offboarding) countOutcomes(ctx context.Context, j jobs.Job, w *work) er
 	counts := tally{of: make(map[model.GrantOutcome]int), others: make(map[string]int)}
 	err = each(page.Accounts, func(a model.AccountView) error {
 		out, err := w.outcomes.outcome(ctx, a)
-		counts.add(out.Outcome, out.others)
+		counts.add(&out)
 		if err != nil || !out.needsDisconnect {
 			return err
 		}
@@ -44,9 +45,8 @@ func (o *Offboarding) countOutcomes(ctx context.Context, j jobs.Job, w *work) er
 		return err
 	}
 	addCounts(w.others, counts.others)
-	for outcome, n := range counts.of {
-		w.grants[outcome] += n
-	}
+	w.lastDisconnect = instant.Max(w.lastDisconnect, counts.lastDisconnect)
+	addCounts(w.grants, counts.of)
 	w.after = page.Next
 	if page.Next != (model.Ref{}) {
 		return nil
@@ -76,7 +76,7 @@ func (o *Offboarding) countOutcomes(ctx context.Context, j jobs.Job, w *work) er
 		switch {
 		case !settled:
 		case now.Deletes():
-			now.Stage = jobs.StageRemoving
+			beginRemoval(now, w.lastDisconnect)
 		default:
 			now.Stage, now.DoneAt = jobs.StageDone, time.Now().UTC()
 		}

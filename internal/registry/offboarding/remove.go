@@ -35,12 +35,16 @@ func (o *Offboarding) remove(ctx context.Context, j jobs.Job, w *work) error {
 	if err := o.noteRemoval(ctx, j, page.Accounts); err != nil {
 		return err
 	}
+	reader := o.outcomesOf(j)
 	err = each(page.Accounts, func(a model.AccountView) error {
+		if isCounted, err := reader.countIfLate(ctx, a); !isCounted || err != nil {
+			return err
+		}
 		if err := o.eraseFromIncident(ctx, a); err != nil && !gone(err) {
 			return err
 		}
 		err := o.Accounts().Remove(ctx, a.Ref)
-		if errors.Is(err, model.ErrExists) { // it was imported a moment before the deletion began
+		if errors.Is(err, model.ErrExists) { // It may have been connected again since the page was read.
 			_, err = o.Accounts().Disconnect(ctx, a.Ref, model.RevokeAuto)
 		}
 		if gone(err) {

@@ -112,7 +112,7 @@ func (o *Offboarding) wholeGrant(a *model.Account) (rules revocationrules.Rules,
 	return rules, []string{string(a.Grant.ID)}
 }
 
-func addCounts(sum, more map[string]int) {
+func addCounts[K comparable](sum, more map[K]int) {
 	for name, n := range more {
 		sum[name] += n
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/listing"
 	"github.com/grantd/grantd/internal/registry/jobs"
+	"github.com/grantd/grantd/internal/time/instant"
 )
 
 const (
@@ -38,15 +39,16 @@ type work struct {
 	hasDiscarded bool
 
 	// The present pass over the job's accounts.
-	after       model.Ref
-	began       time.Time
-	seen        int
-	grants      map[model.GrantOutcome]int
-	others      map[string]int
-	accountless map[string]int
-	outcomes    *outcomeReader
-	settled     bool          // no grant was pending in the last pass
-	pause       time.Duration // after the last pass
+	after          model.Ref
+	began          time.Time
+	seen           int
+	grants         map[model.GrantOutcome]int
+	others         map[string]int
+	accountless    map[string]int
+	lastDisconnect time.Time
+	outcomes       *outcomeReader
+	settled        bool          // no grant was pending in the last pass
+	pause          time.Duration // after the last pass
 }
 
 // Run works on the jobs while this node leads the meta group, until ctx ends.
@@ -167,18 +169,20 @@ func each[T any](items []T, fn func(T) error) error {
 
 // tally counts outcomes from several goroutines.
 type tally struct {
-	mu     sync.Mutex
-	of     map[model.GrantOutcome]int
-	others map[string]int
+	mu             sync.Mutex
+	of             map[model.GrantOutcome]int
+	others         map[string]int
+	lastDisconnect time.Time
 }
 
-func (t *tally) add(o model.GrantOutcome, others map[string]int) {
+func (t *tally) add(out *accountOutcome) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if o != "" {
-		t.of[o]++
+	if out.Outcome != "" {
+		t.of[out.Outcome]++
 	}
-	addCounts(t.others, others)
+	addCounts(t.others, out.others)
+	t.lastDisconnect = instant.Max(t.lastDisconnect, out.disconnectedAt)
 }
 
 // startPass begins a new look at all accounts of the job.
