@@ -54,7 +54,7 @@ func (in *Integration) Warnings() []string {
 		all = append(all, "Links ask for "+strings.Join(unregistered, " and ")+", which the client's registration is not known to allow, and grantd could not add that to it. "+
 			"If links fail with invalid_scope, remove those scopes. To use them, create a second integration, which gets a client of its own.")
 	}
-	if advice := in.identityAdvice(scopes); advice != "" {
+	if advice := in.identityAdvice(); advice != "" {
 		all = append(all, "grantd may not learn who connects an account, and then cannot refuse somebody else at a reconnect, or see that two accounts share a grant. "+advice)
 	}
 	return all
@@ -102,36 +102,46 @@ func (in *Integration) ConsentScopes() []string {
 	return scoperules.RequestsOf(&in.Entry).ScopesFor(scoperules.Query{Use: scoperules.ForConsent, Requested: ofLink})
 }
 
-// identityAdvice says why a consent for these scopes may not show whose grant it is, or what to do about that. It
-// returns "" if there is a source for the holder's id.
-func (in *Integration) identityAdvice(scopes []string) string {
-	e := &in.Entry
-	ofOrganisation := e.GrantHolder == catalog.HeldByOrganisation
+// OpenIDScope makes a server of OpenID Connect say who has consented.
+const OpenIDScope = "openid"
+
+// identityAdvice says why a consent may not show whose grant it is, or what to do about that. It returns "" if there
+// is a source for the holder's id.
+func (in *Integration) identityAdvice() string {
 	switch {
-	case e.SubjectField != "", e.UserinfoSubjectField != "", profilerules.Of(e).PersonPath() != "":
-		return ""
-	case slices.Contains(strings.Fields(strings.Join(scopes, " ")), "openid"):
-		return ""
-	case ofOrganisation && len(hosts.MissingVariables(e)) > 0: // The account's variables name the organisation.
-		return ""
-	case !ofOrganisation && e.IntrospectionURL != "":
-		return ""
-	case e.UserinfoURL != "":
+	case in.NeedsOpenID():
 		return in.openIDAdvice()
-	case e.Issuer != "":
+	case in.learnsHolder(), in.Entry.Issuer != "":
 		return ""
 	}
-	return cmp.Or(e.NoSubject, "Set subject_field or userinfo_url.")
+	return cmp.Or(in.Entry.NoSubject, "Set subject_field or userinfo_url.")
 }
 
-// openIDAdvice says how to ask for the scope openid without losing another scope, or the links.
-func (in *Integration) openIDAdvice() string {
-	const openID = "openid"
-	withOthers := strings.Join(slices.Concat(scoperules.RequestsOf(&in.Entry).IntegrationScopes(in.Scopes), []string{openID}), ",")
+// NeedsOpenID reports whether links must ask for [OpenIDScope] to learn who has consented, and do not.
+func (in *Integration) NeedsOpenID() bool { return in.Entry.UserinfoURL != "" && !in.learnsHolder() }
+
+// learnsHolder reports whether the entry and the scopes give a consent a source for the holder's id.
+func (in *Integration) learnsHolder() bool {
+	e := &in.Entry
 	switch {
-	case len(in.UnregisteredScopes([]string{openID})) > 0 && !in.HasManagedClient():
-		return "The client's registration is not known to allow the scope openid, and cannot be changed. If the provider has that scope, " +
-			"create a second integration with the scopes " + withOthers + ", and connect new accounts there."
+	case e.SubjectField != "", e.UserinfoSubjectField != "", profilerules.Of(e).PersonPath() != "":
+		return true
+	case slices.Contains(strings.Fields(strings.Join(in.ConsentScopes(), " ")), OpenIDScope):
+		return true
+	case e.GrantHolder == catalog.HeldByOrganisation:
+		return len(hosts.MissingVariables(e)) > 0 // The account's variables name the organisation.
+	}
+	return e.IntrospectionURL != ""
+}
+
+// openIDAdvice says how to ask for the scope openid without losing another scope, or the links. It advises an edit
+// only if the client's registration allows the scope.
+func (in *Integration) openIDAdvice() string {
+	withOthers := strings.Join(slices.Concat(scoperules.RequestsOf(&in.Entry).IntegrationScopes(in.Scopes), []string{OpenIDScope}), ",")
+	switch {
+	case len(in.UnregisteredScopes([]string{OpenIDScope})) > 0:
+		return "The client's registration is not known to allow the scope openid, and grantd could not add that to it. If the provider has that scope, " +
+			"create a second integration with the scopes " + withOthers + ", and connect new accounts there if its links work."
 	case len(in.Scopes) == 0 && len(in.Entry.DefaultScopes) > 0:
 		return "Add the scope openid if the provider has it. Your scopes replace the default ones, so set " + withOthers + "."
 	}

@@ -268,7 +268,7 @@ func TestMissingScopeBringsALinkOnlyIfAConsentCanHelp(t *testing.T) {
 		"machine account":   {change: func(s setting) { s.a.Kind = model.KindClientCredentials }, says: "do not come from"},
 		"not registered": {
 			change: func(s setting) { s.in.MCP.Client, s.in.MCP.ClientScope = integration.ClientRegistered, new("read") },
-			asks:   "write", says: "add the scope to the integration",
+			asks:   "write", says: "If the provider refuses the link",
 		},
 		"unnamed":                       {answer: &unnamed, change: func(s setting) { s.in.Scopes = []string{"read"} }, says: "no further scope"},
 		"unnamed, added by an operator": {answer: &unnamed, change: func(s setting) { s.in.Scopes = []string{"read", "write"} }, asks: "write"},

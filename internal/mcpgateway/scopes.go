@@ -40,7 +40,7 @@ func (x *exchange) adviseOnScopes(ctx context.Context, c *connection, demanded [
 	case len(without(lacking, has.Requested)) == 0:
 		advice = "An earlier consent has already asked for it. If another one does not help, the user must ask an administrator of that service. "
 	case len(c.integration.UnregisteredScopes(lacking)) > 0:
-		advice = "If the provider refuses the link, the application's support must add the scope to the integration. "
+		advice = "If the provider refuses the link, the user must ask the application's support. "
 	}
 	return advice + "Ask the user to open this link, and repeat this call when they have consented:", &link
 }

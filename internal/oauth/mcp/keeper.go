@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/oauth"
@@ -51,6 +52,7 @@ type Protocol interface {
 	Register(ctx context.Context, endpoint string, m oauth.ClientMetadata) (oauth.Registered, error)
 	ReadRegistration(ctx context.Context, old oauth.Registered, m oauth.ClientMetadata) (oauth.Registered, error)
 	ExtendRegistration(ctx context.Context, old oauth.Registered, scopes []string) (*oauth.Registered, error)
+	RefusesScopes(ctx context.Context, reg oauth.Registration, redirectURI string, scopes []string) bool
 	DeleteRegistration(ctx context.Context, old oauth.Registered) error
 }
 
@@ -59,6 +61,7 @@ type Registry interface {
 	Integration(id string) (*integration.Integration, bool)
 	LastIntegration(id string) (*integration.Integration, error)
 	All() []*integration.Integration
+	Provider(id string) (catalog.Provider, bool)
 	Check(id string, spec integration.Spec) error
 	PutMCP(ctx context.Context, id string, spec integration.Spec, client integration.MCPClient) (*integration.Integration, bool, error)
 	ClientSecret(ctx context.Context, in *integration.Integration) (model.Secret, error)
@@ -108,7 +111,7 @@ func New(c Config) *Keeper {
 // Put makes or replaces an integration of the MCP server at address. The spec is the
 // operator's; its client id and overrides may be empty. A client that was registered before is
 // kept if it still fits, because the grants of its accounts belong to it. If anything cannot
-// be found, nothing is changed.
+// be found, or the server refuses a new scope for that client, the spec is not stored.
 //
 // Errors: model.ErrInvalid with a reason, model.ErrProviderUnavailable if a server
 // could not be asked, and those of the registry.
@@ -137,11 +140,17 @@ func (k *Keeper) Put(ctx context.Context, id, address string, spec integration.S
 	if err != nil {
 		return nil, false, told(err)
 	}
-	in, created, err := k.registry.PutMCP(ctx, id, found.complete(spec), client)
-	if err == nil && !client.New {
-		in = k.extendRegistration(ctx, in)
+	full := found.complete(spec)
+	if keepsClient := !client.New && full.MCP.Client == integration.ClientRegistered; keepsClient {
+		if err := k.allowScopes(ctx, old, &full); err != nil {
+			return nil, false, err
+		}
 	}
-	return in, created, err
+	in, created, err := k.registry.PutMCP(ctx, id, full, client)
+	if err != nil {
+		return nil, false, err
+	}
+	return k.allowAdvisedScope(ctx, in), created, nil
 }
 
 // storable returns why an integration could not be stored. It is called before a client is
@@ -198,13 +207,19 @@ func reasonOf(err error) string {
 	return err.Error()
 }
 
+// isTemporary reports whether a server may answer otherwise in a moment.
+func isTemporary(err error) bool {
+	f, ok := errors.AsType[*model.Failure](err)
+	return ok && (f.Class == model.Transient || f.Class == model.Ambiguous)
+}
+
 // told converts a failure for the caller that wants to make the integration.
 func told(err error) error {
 	f, ok := errors.AsType[*model.Failure](err)
 	switch {
 	case !ok:
 		return err
-	case f.Class == model.Transient || f.Class == model.Ambiguous:
+	case isTemporary(f):
 		return &model.Unavailable{Err: model.ErrProviderUnavailable, Reason: f.Detail, RetryAfter: f.RetryAfter}
 	}
 	return invalid("mcp_url: " + f.Code + ": " + f.Detail)

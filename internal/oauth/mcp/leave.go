@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/integration"
-	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/oauth"
 	"github.com/grantd/grantd/internal/time/retry"
 )
@@ -52,11 +51,7 @@ func (k *Keeper) deleteClient(ctx context.Context, old *integration.Integration)
 		return err
 	}
 	client := oauth.Registered{ClientID: old.ClientID, ManageURL: old.MCP.ManageURL, ManageToken: token}
-	passes := func(err error) bool {
-		f, ok := errors.AsType[*model.Failure](err)
-		return ok && (f.Class == model.Transient || f.Class == model.Ambiguous)
-	}
-	return retry.Do(ctx, deleteTries, deletePause, passes, func() error { return k.protocol.DeleteRegistration(ctx, client) })
+	return retry.Do(ctx, deleteTries, deletePause, isTemporary, func() error { return k.protocol.DeleteRegistration(ctx, client) })
 }
 
 // stays logs that a client was not deleted.

@@ -252,13 +252,8 @@ func (k *Keeper) reread(ctx context.Context, in *integration.Integration, found 
 		return client, false, err
 	}
 	found.registered(now, in.MCP.RedirectURI, in.Given())
-	if !now.Secret.Equal(old.Secret) {
-		client.Secret = now.Secret
-	} else {
+	if now.Secret.Equal(old.Secret) {
 		found.mcp.RegisteredAt = in.MCP.RegisteredAt
 	}
-	if !now.ManageToken.Equal(old.ManageToken) {
-		client.Manage = now.ManageToken
-	}
-	return client, false, nil
+	return changedSecrets(old, now), false, nil
 }

@@ -40,6 +40,8 @@ type world struct {
 	register http.HandlerFunc
 	// known answers a request that reads or updates a registration; nil: there is no registration.
 	known http.HandlerFunc
+	// authorize answers an authorization request; nil: with a sign-in page.
+	authorize http.HandlerFunc
 	// deleted gets the ids of clients that were deleted, and the tokens that were presented.
 	deleted chan string
 }
@@ -55,6 +57,13 @@ func newWorld(t *testing.T) *world {
 	})
 	mux.HandleFunc("/.well-known/oauth-protected-resource/mcp", func(rw http.ResponseWriter, _ *http.Request) { w.write(rw, func() any { return w.resource }) })
 	mux.HandleFunc("/.well-known/oauth-authorization-server/as", func(rw http.ResponseWriter, _ *http.Request) { w.write(rw, func() any { return w.server }) })
+	mux.HandleFunc("GET /authorize", func(rw http.ResponseWriter, r *http.Request) {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		if w.authorize != nil {
+			w.authorize(rw, r)
+		}
+	})
 	mux.HandleFunc("POST /register", w.serveRegister)
 	mux.HandleFunc("/register/{id}", func(rw http.ResponseWriter, r *http.Request) {
 		w.mu.Lock()

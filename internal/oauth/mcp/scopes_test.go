@@ -2,6 +2,8 @@ package mcp
 
 import (
 	"encoding/json"
+	"errors"
+	"io"
 	"maps"
 	"net/http"
 	"slices"
@@ -9,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/internal/integration"
+	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/oauth"
 )
 
@@ -17,6 +20,8 @@ type managedClient struct {
 	document map[string]any
 	// refusal is the status with which updates are refused; 0: they are accepted.
 	refusal int
+	// ignoresScope makes an update succeed without changing the scopes.
+	ignoresScope bool
 	updates int
 	// onUpdate may be nil. It is called before an update is answered.
 	onUpdate func()
@@ -50,7 +55,9 @@ func (w *world) manage(t *testing.T) *managedClient {
 		if got := slices.Sorted(maps.Keys(sent)); !slices.Equal(got, []string{"client_id", "scope", "vendor_field"}) {
 			t.Errorf("the update has the members %q", got)
 		}
-		c.document["scope"] = sent["scope"]
+		if !c.ignoresScope {
+			c.document["scope"] = sent["scope"]
+		}
 		c.document["client_secret"] = "new-secret"
 		c.document["registration_access_token"] = "new-token"
 		if c.onUpdate != nil {
@@ -136,23 +143,6 @@ func TestNewScopeExtendsTheRegistration(t *testing.T) {
 	}
 }
 
-func TestRefusedUpdateKeepsTheClientAndWarns(t *testing.T) {
-	for _, status := range []int{http.StatusBadRequest, http.StatusUnauthorized, http.StatusMethodNotAllowed, http.StatusServiceUnavailable} {
-		r := newRig(t, nil)
-		c := r.world.manage(t)
-		c.refusal = status
-		r.put(integration.Spec{})
-		if got := warnings(r.put(withOpenID)); !strings.Contains(got, "Links ask for openid,") {
-			t.Errorf("after %d, the warnings are %q", status, got)
-		}
-		r.wantClient(c)
-		r.world.change(func() { c.refusal = 0 })
-		if got := warnings(r.put(withOpenID)); got != "" {
-			t.Errorf("after another try, the warnings are %q", got)
-		}
-	}
-}
-
 func TestRegistrationWithoutScopesGetsNoLimit(t *testing.T) {
 	r := newRig(t, nil)
 	c := r.world.manage(t)
@@ -165,18 +155,136 @@ func TestRegistrationWithoutScopesGetsNoLimit(t *testing.T) {
 	r.wantClient(c)
 }
 
-func TestOpenIDIsNotAdvisedForAClientThatCannotGetIt(t *testing.T) {
-	for _, earlierVersion := range []bool{false, true} {
+// allows reports whether the registration has all of the scopes.
+func (c *managedClient) allows(scopes []string) bool {
+	allowed := strings.Fields(c.document["scope"].(string))
+	return !slices.ContainsFunc(scopes, func(scope string) bool { return !slices.Contains(allowed, scope) })
+}
+
+// serverKinds are the ways in which servers treat an update of a registration. refusal is the error of an edit that
+// adds a scope, if the server gives a client only the scopes of its registration.
+var serverKinds = map[string]struct {
+	prepare func(*managedClient)
+	refusal error
+}{
+	"extends":               {func(*managedClient) {}, nil},
+	"no management address": {func(c *managedClient) { delete(c.document, "registration_client_uri") }, model.ErrInvalid},
+	"refuses":               {func(c *managedClient) { c.refusal = http.StatusBadRequest }, model.ErrInvalid},
+	"has no updates":        {func(c *managedClient) { c.refusal = http.StatusMethodNotAllowed }, model.ErrInvalid},
+	"fails for a moment":    {func(c *managedClient) { c.refusal = http.StatusServiceUnavailable }, model.ErrProviderUnavailable},
+	"ignores the scope":     {func(c *managedClient) { c.ignoresScope = true }, model.ErrInvalid},
+}
+
+// forEachServer runs a test for each kind of server, with a client that this or an earlier version has registered.
+func forEachServer(t *testing.T, test func(t *testing.T, r *rig, c *managedClient, refusal error)) {
+	for name, kind := range serverKinds {
+		for version, isEarlier := range map[string]bool{"this version": false, "earlier version": true} {
+			t.Run(name+"/"+version, func(t *testing.T) {
+				r := newRig(t, nil)
+				c := r.world.manage(t)
+				kind.prepare(c)
+				if r.put(integration.Spec{}); isEarlier {
+					r.forgetScope()
+				}
+				test(t, r, c, kind.refusal)
+				if in := r.now(); in.HasManagedClient() {
+					r.wantClient(c)
+				} else if r.world.registrations() != 1 || r.secret(in) != c.document["client_secret"] {
+					t.Error("the client was replaced")
+				}
+			})
+		}
+	}
+}
+
+// The server does not show beforehand that it refuses a scope, so only the advice can protect the links.
+func TestFollowingTheAdviceNeverBreaksLinks(t *testing.T) {
+	forEachServer(t, func(t *testing.T, r *rig, c *managedClient, refusal error) {
+		r.world.change(func() { r.world.server["userinfo_endpoint"] = r.world.URL + "/userinfo" })
+		r.protocol.InvalidateMetadata(r.now().MCP.Issuer)
+		advice := warnings(r.put(integration.Spec{}))
+		advisesEdit := strings.Contains(advice, "Add the scope openid")
+		if advisesEdit {
+			r.put(withOpenID)
+		}
+		if advisesEdit != (refusal == nil) || advisesEdit == strings.Contains(advice, "second integration") {
+			t.Errorf("the advice is %q", advice)
+		}
+		if scopes := r.now().ConsentScopes(); !c.allows(scopes) {
+			t.Errorf("links ask for %q, and the client has %q", scopes, c.document["scope"])
+		}
+	})
+}
+
+func TestAnEditThatWouldBreakLinksIsRefused(t *testing.T) {
+	for name, refuse := range map[string]http.HandlerFunc{
+		"by a redirect": func(rw http.ResponseWriter, req *http.Request) {
+			http.Redirect(rw, req, req.FormValue("redirect_uri")+"?error=invalid_scope", http.StatusFound)
+		},
+		"in the body": func(rw http.ResponseWriter, _ *http.Request) {
+			rw.Header().Set("Content-Type", "application/json")
+			rw.WriteHeader(http.StatusBadRequest)
+			io.WriteString(rw, `{"error":"invalid_scope"}`)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			forEachServer(t, func(t *testing.T, r *rig, c *managedClient, refusal error) {
+				r.world.change(func() {
+					r.world.authorize = func(rw http.ResponseWriter, req *http.Request) {
+						if !c.allows(strings.Fields(req.FormValue("scope"))) {
+							refuse(rw, req)
+						}
+					}
+				})
+				_, _, err := r.Put(t.Context(), "files", r.world.URL+"/mcp", withOpenID, model.Secret{})
+				if !errors.Is(err, refusal) {
+					t.Errorf("the edit ends with %v, want %v", err, refusal)
+				}
+				if scopes := r.now().ConsentScopes(); !c.allows(scopes) || slices.Contains(scopes, "openid") != (err == nil) {
+					t.Errorf("links ask for %q, and the client has %q", scopes, c.document["scope"])
+				}
+				if errors.Is(err, model.ErrProviderUnavailable) {
+					r.world.change(func() { c.refusal = 0 })
+					r.put(withOpenID)
+				}
+			})
+		})
+	}
+}
+
+func TestAScopeThatTheServerMayAllowIsStored(t *testing.T) {
+	forEachServer(t, func(t *testing.T, r *rig, c *managedClient, refusal error) {
+		if got := warnings(r.put(withOpenID)); strings.Contains(got, "Links ask for openid,") != (refusal != nil) {
+			t.Errorf("the warnings are %q", got)
+		}
+		r.world.change(func() {
+			r.world.authorize = func(http.ResponseWriter, *http.Request) { t.Error("an edit that adds no scope depends on the server's answer") }
+		})
+		r.put(integration.Spec{Scopes: withOpenID.Scopes, DisplayName: "Acme"})
+	})
+}
+
+func TestExtendingARegistrationKeepsTheConditionOfAnEdit(t *testing.T) {
+	for _, tc := range []struct {
+		name            string
+		behind          uint64
+		editedMeanwhile bool
+		want            error
+	}{
+		{name: "current"},
+		{name: "outdated", behind: 1, want: model.ErrConflict},
+		{name: "edited meanwhile", editedMeanwhile: true, want: model.ErrConflict},
+	} {
 		r := newRig(t, nil)
-		r.world.server["userinfo_endpoint"] = r.world.URL + "/userinfo"
-		if r.put(integration.Spec{}); earlierVersion {
-			r.forgetScope()
+		c := r.world.manage(t)
+		if tc.editedMeanwhile {
+			c.onUpdate = r.forgetScope
 		}
-		if got := warnings(r.put(integration.Spec{})); strings.Contains(got, "Add the scope") || strings.Contains(got, "Links ask") || !strings.Contains(got, "second integration") {
-			t.Errorf("the advice is %q", got)
+		spec := withOpenID
+		spec.Replaces = r.put(integration.Spec{}).Version - tc.behind
+		if _, _, err := r.Put(t.Context(), "files", r.world.URL+"/mcp", spec, model.Secret{}); !errors.Is(err, tc.want) {
+			t.Errorf("%s: %v", tc.name, err)
 		}
-		if in := r.put(withOpenID); !strings.Contains(warnings(in), "Links ask for openid,") || in.ClientID != "made-1" {
-			t.Errorf("the client is %s, and the warnings are %q", in.ClientID, warnings(in))
-		}
+		r.wantClient(c)
 	}
 }
