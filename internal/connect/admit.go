@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 
 	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
@@ -63,9 +64,6 @@ func (c *Connect) admit(ctx context.Context, name string, r *record, grant intak
 		grant.Loan = admitted.Loan
 		err = c.holdOrDiscard(ctx, name, r, grant, secret, state)
 	}
-	if err != nil && !intake.IsRefusal(err) && !errors.Is(err, ErrUsed) {
-		c.log.Error("a grant could not be stored after a person's consent", "account", grant.Ref.String(), "err", err)
-	}
 	end := r.endingOf(&admitted.Account, err)
 	if end.outcome == OutcomeOtherIdentity {
 		end.signedInAs = c.sealRefused(ctx, name, r, grant.Profile)
@@ -107,9 +105,9 @@ func (r *record) endingOf(a *model.AccountView, err error) ending {
 	case errors.Is(err, model.ErrExists) && r.Held == nil:
 		return ending{outcome: OutcomeChanged}
 	case errors.Is(err, ErrEnded):
-		return ending{outcome: OutcomeEnded}
+		return ending{outcome: OutcomeEnded, cause: err}
 	case errors.Is(err, ErrUsed):
 		return ending{outcome: OutcomeUsed}
 	}
-	return ending{outcome: OutcomeNotStored, cause: err}
+	return ending{outcome: OutcomeNotStored, cause: fmt.Errorf("the grant could not be stored: %w", err)}
 }

@@ -1,6 +1,8 @@
 package connect
 
 import (
+	"errors"
+
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 )
@@ -17,17 +19,22 @@ type Appearance struct {
 	ID            string
 	Account       model.Ref
 	IntegrationID string
-	InPopup       bool // see [NewLink.InPopup]
+	// IsGone means that no link has this ID. Nothing else is set then.
+	IsGone  bool
+	InPopup bool // see [NewLink.InPopup]
 }
 
 // Appearance returns the appearance for a link, its approval link or the state of one of its flows, also if the link
-// no longer works. It returns the zero Appearance if the link is unknown or cannot be read.
+// no longer works. It returns the zero Appearance if the text is none of these, or the link cannot be read.
 func (c *Connect) Appearance(linkOrState string) Appearance {
 	secret, name, isState := splitState(linkOrState)
 	if !isState {
 		name = recordOf(linkOrState)
 	}
 	r, _, err := c.load(name)
+	if errors.Is(err, ErrNoLink) && (isState || isSecret(linkOrState)) {
+		return Appearance{ID: idPrefix + name, IsGone: true}
+	}
 	if err != nil || isState && r.find(secret) == nil && !r.isApproval(secret) {
 		return Appearance{}
 	}

@@ -120,14 +120,14 @@ const (
 // integration names the integration whose own redirect URI got the answer; empty: the
 // shared redirect URI got it.
 func (c *Connect) Finish(ctx context.Context, integration string, params url.Values, browser string) Result {
-	for _, values := range params {
+	for name, values := range params {
 		if len(values) > 1 {
-			return Result{Outcome: OutcomeTwice} // RFC 6749 section 3.1
+			return Result{Outcome: OutcomeTwice, Cause: fmt.Errorf("the parameter %.32q is repeated", name)} // RFC 6749 section 3.1
 		}
 	}
 	secret, name, ok := splitState(params.Get("state"))
 	if !ok {
-		return Result{Outcome: OutcomeUnknown}
+		return Result{Outcome: OutcomeUnknown, Cause: errors.New("the callback has no state, or none that a link has made")}
 	}
 	if out, isApproval := c.finishApproval(ctx, params); isApproval {
 		return out
@@ -136,7 +136,7 @@ func (c *Connect) Finish(ctx context.Context, integration string, params url.Val
 	r, err := c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
 		v.integration, _ = c.integration(r.Integration)
 		v.misdirected = !v.integration.takesCallbackAt(v.at)
-		v.ended = errors.Is(c.checkNotEnded(r), ErrEnded)
+		v.closed = c.checkNotEnded(r)
 		write, events, err := v.judge(r)
 		if len(events) > 0 {
 			c.offerApproval(name, r, &v, &events[0])
@@ -205,7 +205,7 @@ type verdict struct {
 	// misdirected reports whether the answer came to a redirect URI that the integration's
 	// server does not have. Another server made it then (RFC 9700 section 4.4.2.2).
 	misdirected bool
-	ended       bool // see [ErrEnded]
+	closed      error // the result of [Connect.checkNotEnded]
 
 	ending
 	providerMessage string // why the provider refused the code, in its own words
@@ -305,7 +305,7 @@ func (v *verdict) outcomeOf(f *flow) (Outcome, string) {
 	switch {
 	case f.Step == stepTaken:
 		return OutcomeInterrupted, "" // the code may be used already
-	case v.ended:
+	case errors.Is(v.closed, ErrEnded):
 		return OutcomeEnded, ""
 	case !v.now.Before(f.ExpiresAt):
 		return OutcomeLate, ""

@@ -27,6 +27,10 @@ func (v *verdict) causeOfRefusal() error {
 		return errors.New("the answer came to another callback URL than the integration's")
 	case v.outcome == OutcomeIssuer:
 		return fmt.Errorf("the answer names the issuer %.256q; if that is the provider's own, set it as the integration's issuer", v.params.Get("iss"))
+	case v.outcome == OutcomeEnded:
+		return v.closed
+	case v.outcome == OutcomeUnknown:
+		return errors.New("the link has no attempt with this state, or has dropped it for newer ones")
 	case v.errorDescription() != "":
 		return fmt.Errorf("the answer has the description %q", v.errorDescription())
 	}

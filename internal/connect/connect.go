@@ -104,7 +104,7 @@ type Connect struct {
 func New(c Config) *Connect {
 	made := &Connect{
 		kv: c.KV, sealer: c.Sealer, integrations: c.Integrations, authority: c.Authority, accounts: c.Accounts, provider: c.Provider,
-		public: strings.TrimSuffix(c.PublicURL, "/"), insecure: insecure(c.PublicURL), log: c.Logger, maxLinks: cmp.Or(c.MaxLinks, MaxLinks), checkImport: c.CheckImport,
+		public: strings.TrimSuffix(c.PublicURL, "/"), insecure: insecure(c.PublicURL), log: LimitLog(c.Logger), maxLinks: cmp.Or(c.MaxLinks, MaxLinks), checkImport: c.CheckImport,
 		intake: c.Intake, installs: c.Installs, require: c.Require,
 		links: records.Table[record]{KV: c.KV, Prefix: prefix, NotFound: ErrNoLink, Clock: clock.New(), Index: index.New(c.KV, prefix, entryOf)},
 	}

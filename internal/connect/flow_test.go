@@ -335,7 +335,7 @@ func TestInvalidLinksAreRefused(t *testing.T) {
 				t.Errorf("%s: %v", name, err)
 			}
 		}
-		plain := New(Config{KV: r.kv, Integrations: r, Accounts: r.accounts, PublicURL: "http://grants.example.com"})
+		plain := New(Config{Logger: r.log, KV: r.kv, Integrations: r, Accounts: r.accounts, PublicURL: "http://grants.example.com"})
 		if _, err := plain.Create(t.Context(), NewLink{Ref: crm, Integration: "demo"}); !errors.Is(err, model.ErrInvalid) || !strings.Contains(err.Error(), "public_url") {
 			t.Errorf("links over plain http: %v", err)
 		}

@@ -261,6 +261,9 @@ func (p *poller) decided(name string, r *record, h pollResult, grant intake.Gran
 		if end = p.admit(ctx, name, r, grant, "", nil); end.outcome != OutcomeDone {
 			h.step, h.reason = stepFailed, string(end.outcome)
 		}
+		if end.cause != nil { // No request of the customer logs it.
+			p.log.Warn("a device authorization has connected no account", "account", r.ref().String(), "outcome", string(end.outcome), "err", end.cause)
+		}
 	case stepFailed, stepExpired:
 		if h.reason != string(OutcomeEnded) && p.connected(ctx, r) {
 			h.step, h.reason = stepDone, ""

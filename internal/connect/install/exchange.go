@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"maps"
 	"net/url"
 	"slices"
@@ -57,7 +58,7 @@ func (rc *Receiver) takeCode(ctx context.Context, a *arrival) Result {
 		release := rc.cfg.Intake.AwaitTurn(ctx, a.in, a.variables)
 		defer release()
 		if r, err = rc.exchange(ctx, a, id); err != nil {
-			return Result{Outcome: OutcomeFailed, Reason: "not_stored", Cause: err}
+			return Result{Outcome: OutcomeFailed, Reason: "not_stored", Cause: errors.Join(a.exchangeErr, err)}
 		}
 	}
 	return rc.report(ctx, a, id, r)
@@ -119,7 +120,7 @@ func (rc *Receiver) exchange(ctx context.Context, a *arrival, id string) (*recor
 func (rc *Receiver) storeFailure(ctx context.Context, a *arrival, id string, why error) (*record, error) {
 	rc.limits.noteBadCode(a.in.ID, a.Caller)
 	rc.store.counters.Failed.Add(1)
-	rc.cfg.Logger.Info("the code of an install has brought no grant", "integration", a.in.ID, "err", why)
+	a.exchangeErr = fmt.Errorf("the code has brought no grant: %w", why)
 	return rc.store.change(ctx, id, func(r *record) (bool, error) {
 		r.Step, r.Failure = stepFailed, OutcomeFailed
 		if f, ok := errors.AsType[*model.Failure](why); ok {
@@ -180,7 +181,7 @@ func (rc *Receiver) report(ctx context.Context, a *arrival, id string, r *record
 	case !r.isOfBrowser(a.Cookie):
 		return Result{Outcome: OutcomeBrowser}
 	case r.Failure != "":
-		return Result{Outcome: r.Failure, Reason: r.Reason}
+		return Result{Outcome: r.Failure, Reason: r.Reason, Cause: a.exchangeErr}
 	case r.Step == stepExchanging && time.Since(r.CreatedAt) < lease:
 		return Result{Outcome: OutcomePending}
 	case r.Step == stepExchanging: // The node has failed, and the code may be spent.

@@ -229,3 +229,10 @@ func TestTheSweepErasesWhatNoLinkCanClaim(t *testing.T) {
 		})
 	}
 }
+
+func TestAFailedInstallReturnsItsCauseForTheLog(t *testing.T) {
+	got := newWorld(t, shortLived).node(neverKilled, 0).arrive(t.Context(), "refused/1")
+	if f, ok := errors.AsType[*model.Failure](got.Cause); got.Outcome != OutcomeFailed || !ok || f.Detail != "the code is too old" {
+		t.Errorf("%+v", got)
+	}
+}

@@ -70,6 +70,7 @@ type Receiver struct {
 func NewReceiver(c Config) *Receiver {
 	c.PublicURL = strings.TrimSuffix(c.PublicURL, "/")
 	c.MaxUnclaimed = cmp.Or(c.MaxUnclaimed, MaxUnclaimed)
+	c.Logger = connect.LimitLog(c.Logger)
 	rc := &Receiver{cfg: c, store: c.Store, limits: newLimits()}
 	rc.store.records.BeforeRemoval = func(ctx context.Context, id string, r *record) error {
 		return rc.abandon(ctx, id, r, intake.ReasonNotKept)
@@ -141,6 +142,8 @@ type arrival struct {
 	variables map[string]string
 	facts     map[string]string
 	returnURL *url.URL // the provider's page; nil: there is none
+	// exchangeErr is why the code has brought no grant, if this request has sent it.
+	exchangeErr error
 }
 
 func (a *arrival) code() string { return a.Query.Get(cmp.Or(a.in.Entry.CallbackCodeParameter, "code")) }

@@ -158,6 +158,9 @@ func (kv outcomesKV) Put(ctx context.Context, key string, expect uint64, value [
 func (n *node) Exchange(_ context.Context, a model.AuthorizationResponse) (model.Grant, error) {
 	code := a.Code.Reveal()
 	workspace := path.Dir(code)
+	if workspace == "refused" {
+		return model.Grant{}, &model.Failure{Class: model.Terminal, Code: "invalid_grant", Detail: "the code is too old", Sent: true}
+	}
 	grant := model.Grant{
 		AccessToken: model.NewSecret("access"), RefreshToken: model.NewSecret("refresh " + code), ExpiresIn: time.Hour,
 		ID: []byte(workspace), Profile: &model.Profile{},

@@ -22,7 +22,7 @@ type managedClient struct {
 	refusal int
 	// ignoresScope makes an update succeed without changing the scopes.
 	ignoresScope bool
-	updates int
+	updates      int
 	// onUpdate may be nil. It is called before an update is answered.
 	onUpdate func()
 }
@@ -258,7 +258,9 @@ func TestAScopeThatTheServerMayAllowIsStored(t *testing.T) {
 			t.Errorf("the warnings are %q", got)
 		}
 		r.world.change(func() {
-			r.world.authorize = func(http.ResponseWriter, *http.Request) { t.Error("an edit that adds no scope depends on the server's answer") }
+			r.world.authorize = func(http.ResponseWriter, *http.Request) {
+				t.Error("an edit that adds no scope depends on the server's answer")
+			}
 		})
 		r.put(integration.Spec{Scopes: withOpenID.Scopes, DisplayName: "Acme"})
 	})

@@ -22,11 +22,14 @@ func NewKinds(out *slog.Logger, every time.Duration, burst int) *Kinds {
 
 // Log logs a line. Kinds are never forgotten, so they must come from a fixed set.
 func (k *Kinds) Log(ctx context.Context, kind string, level slog.Level, msg string, args ...any) {
+	k.limitOf(kind).log(ctx, k.out, level, msg, args...)
+}
+
+func (k *Kinds) limitOf(kind string) *Limit {
 	found, ok := k.limits.Load(kind)
 	if !ok {
 		found, _ = k.limits.LoadOrStore(kind, New(k.out, k.every, k.burst))
 	}
-	if l, ok := found.(*Limit); ok {
-		l.log(ctx, k.out, level, msg, args...)
-	}
+	l, _ := found.(*Limit)
+	return l
 }

@@ -32,12 +32,23 @@ func (l *Limit) Log(out *slog.Logger, level slog.Level, msg string, args ...any)
 }
 
 func (l *Limit) log(ctx context.Context, out *slog.Logger, level slog.Level, msg string, args ...any) {
-	if !l.Allow() {
-		l.missed.Add(1)
+	missed, ok := l.admit()
+	if !ok {
 		return
 	}
-	if n := l.missed.Swap(0); n > 0 {
-		args = append(args, "left_out_before", n)
+	if missed > 0 {
+		args = append(args, missedKey, missed)
 	}
 	out.Log(ctx, level, msg, args...)
+}
+
+const missedKey = "left_out_before"
+
+// admit reports whether a line may be logged, and how many were left out before it.
+func (l *Limit) admit() (missed int64, ok bool) {
+	if !l.Allow() {
+		l.missed.Add(1)
+		return 0, false
+	}
+	return l.missed.Swap(0), true
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"go.opentelemetry.io/otel/trace"
 
+	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/connect/offers"
 	"github.com/grantd/grantd/internal/panics/httppanics"
 	"github.com/grantd/grantd/internal/telemetry/loglimit"
@@ -62,7 +63,7 @@ func New(d Deps, o Options) http.Handler {
 	if a.timeout <= 0 {
 		a.timeout = defaultRequestTimeout
 	}
-	a.customerLog = loglimit.NewKinds(a.log, customerLogEvery, customerLogBurst)
+	a.customerLog = loglimit.NewKinds(a.log, connect.LogEvery, connect.LogBurst)
 	a.basePath = basePathOf(d.Connect.PublicURL())
 	a.dashboard = a.newDashboard()
 	a.metrics = newMetrics(o.Registerer, a.log)

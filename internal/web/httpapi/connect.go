@@ -159,7 +159,7 @@ func (req *request) linkProblem(err error) error {
 	case errors.Is(err, connect.ErrAccountChanged):
 		message = connectpage.Changed
 	case errors.Is(err, connect.ErrEnded):
-		message = connectpage.Ended
+		return req.message(connectpage.Ended, err)
 	case errors.Is(err, connect.ErrTooMany):
 		message = connectpage.TooMany
 	default:

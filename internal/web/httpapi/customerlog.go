@@ -5,17 +5,13 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
-	"time"
 )
 
 // A customer's screen says little about an error, and nobody else sees that screen. So each such error gets one line
 // in the log, whichever handler has answered.
 
-const (
-	// customerLogBurst lines about one kind of error are logged at once, and then one in customerLogEvery.
-	customerLogBurst = 20
-	customerLogEvery = 10 * time.Second
-)
+// reasonLinkGone says all that is known, because a deletion leaves nothing of a link.
+const reasonLinkGone = "no such link is stored; it was deleted with its tenant or user, expired long ago, or is not of this installation"
 
 // customerError is what a handler knows about the error that a customer gets.
 type customerError struct {
@@ -42,26 +38,31 @@ func (req *request) logCustomerError() {
 		}
 	}
 	add("error", e.kind)
-	add("reason", e.reason)
 	isKnown := req.key != nil
 	if isKnown {
 		add("tenant", req.key.Tenant)
 	}
-	if link := req.appearance(); link.ID != "" {
+	link := req.appearance()
+	if link.IsGone {
+		e.reason = cmp.Or(e.reason, reasonLinkGone)
+	} else if link.ID != "" {
 		isKnown, req.account = true, link.Account
-		add("link", link.ID)
 		e.integration = link.IntegrationID
 	}
+	add("reason", e.reason)
+	add("link", link.ID)
 	add("integration", e.integration)
 	level := slog.LevelInfo
 	if e.cause != nil {
-		level = slog.LevelWarn
 		add("err", e.cause.Error())
+	}
+	if e.cause != nil && (isKnown || e.integration != "") {
+		level = slog.LevelWarn
 	}
 	if req.status >= http.StatusInternalServerError {
 		level = slog.LevelError
 	}
 	// Anybody can send requests without a link or a session, so those have limits of their own.
-	kind := fmt.Sprint(req.route.path, req.status, e.kind, req.code, isKnown)
+	kind := fmt.Sprint(req.route.path, req.status, e.kind, req.code, isKnown, link.IsGone)
 	req.a.customerLog.Log(&req.ctx, kind, level, "a customer got an error", req.attrs(attrs...)...)
 }

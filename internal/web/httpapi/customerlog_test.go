@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/connect/install"
+	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/web/httpapi/apitest"
 )
@@ -40,6 +42,11 @@ func TestEachErrorOfACustomerIsLoggedWithItsCause(t *testing.T) {
 	refuses := func(r connect.Refusal) func(*apitest.FakeConnect) {
 		return func(f *apitest.FakeConnect) { f.View.Inputs, f.Refusal = []connect.Input{{}}, &r }
 	}
+	installs := func(r install.Result) func(*apitest.FakeConnect) {
+		r.Integration = &integration.Integration{ID: "marketplace"}
+		return func(f *apitest.FakeConnect) { f.Install = r }
+	}
+	const arrival, claim = "GET /oauth/callback/marketplace?code=" + apitest.Canary, " /connect/" + apitest.ClaimLink
 	const link, approval, callback = " /connect/" + apitest.Canary, " /connect/approval/" + apitest.Canary, "GET /callback?code=" + apitest.Canary
 	rows := []row{
 		{request: "GET" + link, prepare: fails(nil)},
@@ -58,6 +65,15 @@ func TestEachErrorOfACustomerIsLoggedWithItsCause(t *testing.T) {
 		{request: callback, prepare: ends(connect.Result{Outcome: connect.OutcomeDone})},
 		{request: callback, prepare: ends(connect.Result{Outcome: connect.OutcomePending})},
 		{request: callback, prepare: ends(connect.Result{Outcome: connect.OutcomeRefused, Reason: "invalid_scope"}), logged: "invalid_scope"},
+		{request: arrival, prepare: installs(install.Result{Outcome: install.OutcomeRedirect, Location: "https://app.example.com/"})},
+		{request: arrival, prepare: installs(install.Result{Outcome: install.OutcomeFramed, Location: "https://app.example.com/"})},
+		{request: arrival, prepare: installs(install.Result{Outcome: install.OutcomePending})},
+		{request: arrival, prepare: installs(install.Result{Outcome: install.OutcomeInvalid, Reason: "no_state"}), logged: "no_state"},
+		{request: "GET" + claim, prepare: fails(nil)},
+		{request: "GET" + claim, prepare: fails(failure), logged: cause},
+		{request: "GET" + claim, prepare: fails(connect.ErrOtherBrowser), logged: "install_browser"},
+		{request: "POST" + claim, body: "a=b", prepare: fails(connect.ErrNoInstall), logged: connect.ErrNoInstall.Error()},
+		{request: "POST" + claim, body: "a=b", prepare: fails(connect.ErrInstallClaimed), logged: connect.ErrInstallClaimed.Error()},
 		{request: "GET /v1/session/connections", prepare: fails(nil), headers: []string{"Authorization", "Bearer " + apitest.Canary}, logged: "This session has ended"},
 		{request: "GET /v1/accounts", prepare: fails(nil)},
 	}
@@ -70,6 +86,14 @@ func TestEachErrorOfACustomerIsLoggedWithItsCause(t *testing.T) {
 		rows = append(rows,
 			row{request: callback, prepare: ends(connect.Result{Outcome: outcome, Cause: failure}), logged: cause},
 			row{request: callback, prepare: ends(connect.Result{Outcome: outcome, ReturnURL: "https://app.example.com/"}), logged: string(outcome)})
+	}
+	for _, outcome := range []install.Outcome{
+		install.OutcomeInvalid, install.OutcomeBrowser, install.OutcomeLimited, install.OutcomeUnavailable, install.OutcomeDenied,
+		install.OutcomeRequested, install.OutcomeNotAdministrator, install.OutcomeFailed, install.OutcomeGone,
+	} {
+		rows = append(rows,
+			row{request: arrival, prepare: installs(install.Result{Outcome: outcome, Cause: failure}), logged: cause},
+			row{request: arrival, prepare: installs(install.Result{Outcome: outcome}), logged: "install_" + string(outcome)})
 	}
 	w := apitest.NewWorld(t)
 	for _, r := range rows {

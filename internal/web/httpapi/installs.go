@@ -123,7 +123,7 @@ func (req *request) claimProblem(err error) error {
 	case errors.Is(err, connect.ErrOtherBrowser):
 		return req.writeInstall(install.Result{Outcome: install.OutcomeBrowser})
 	case errors.Is(err, connect.ErrNoInstall), errors.Is(err, connect.ErrInstallClaimed):
-		return req.writeInstall(install.Result{Outcome: install.OutcomeGone})
+		return req.writeInstall(install.Result{Outcome: install.OutcomeGone, Cause: err})
 	}
 	return req.linkProblem(err)
 }

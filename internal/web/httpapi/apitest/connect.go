@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/connect"
+	"github.com/grantd/grantd/internal/connect/install"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -16,6 +17,7 @@ type FakeConnect struct {
 	Public  string
 	View    connect.View
 	Result  connect.Result
+	Install install.Result // zero: a redirect to the provider
 	Err     error
 	Created []connect.NewLink
 	Open    []connect.Link // in order of their ids

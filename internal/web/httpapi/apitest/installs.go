@@ -15,11 +15,14 @@ import (
 const InstallID = "in_1"
 
 // fakeInstalls has one install. Only the integration "marketplace" starts others.
-type fakeInstalls struct{}
+type fakeInstalls struct{ links *FakeConnect }
 
-// Installs returns the fake parts for installs.
-func Installs() httpapi.Installs {
-	return httpapi.Installs{Receiver: fakeInstalls{}, Store: fakeInstalls{}, Claims: fakeInstalls{}, Waiting: fakeInstalls{}}
+// ClaimLink is the link that claims an install. Its pages fail with the error of the FakeConnect.
+const ClaimLink = "claim"
+
+func installsOf(links *FakeConnect) httpapi.Installs {
+	f := fakeInstalls{links}
+	return httpapi.Installs{Receiver: f, Store: f, Claims: f, Waiting: f}
 }
 
 func (fakeInstalls) NoteUninstall(context.Context, string) {}
@@ -27,7 +30,10 @@ func (fakeInstalls) NoteUninstall(context.Context, string) {}
 func (fakeInstalls) RememberNotice(context.Context, *integration.Integration, []model.Query, time.Time) {
 }
 
-func (fakeInstalls) Receive(_ context.Context, r install.Request) (install.Result, bool) {
+func (f fakeInstalls) Receive(_ context.Context, r install.Request) (install.Result, bool) {
+	if f.links.Install.Outcome != "" {
+		return f.links.Install, r.Integration == "marketplace"
+	}
 	return install.Result{Outcome: install.OutcomeRedirect, Location: "https://idp.example/auth"}, r.Integration == "marketplace"
 }
 
@@ -52,12 +58,12 @@ func (f fakeInstalls) Delete(ctx context.Context, id string, sees func(string) b
 	return err
 }
 
-func (fakeInstalls) ClaimsInstall(string) bool { return false }
+func (fakeInstalls) ClaimsInstall(link string) bool { return link == ClaimLink }
 
-func (fakeInstalls) LookAtClaim(context.Context, string, string) (connect.View, error) {
-	return connect.View{}, connect.ErrNoLink
+func (f fakeInstalls) LookAtClaim(context.Context, string, string) (connect.View, error) {
+	return connect.View{}, f.links.Err
 }
 
-func (fakeInstalls) ClaimInstall(context.Context, string, string, string) (connect.Started, error) {
-	return connect.Started{}, connect.ErrNoLink
+func (f fakeInstalls) ClaimInstall(context.Context, string, string, string) (connect.Started, error) {
+	return connect.Started{}, f.links.Err
 }

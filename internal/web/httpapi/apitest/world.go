@@ -231,7 +231,7 @@ func (w *World) New(reg prometheus.Registerer) http.Handler {
 		Forwarder: w.Forwarder, Proxy: w.proxy, Gateway: w.Gateway, CheckUsersKnown: func() error { return w.OlderNode },
 		Grants: fakeGrants{}, MCP: fakeMCP{w.Registry.Integrations}, Events: w.Feed, Connect: w.FakeConnect, Deliveries: w.Deliveries,
 		DeliveryIDs: delivery.IDs{Cipher: envelope.Identifiers{Purpose: "delivery", Key: func(context.Context) (model.Secret, error) { return model.NewSecret("key"), nil }}},
-		Installs:    Installs(),
+		Installs:    installsOf(w.FakeConnect),
 		Audit:       w.Audit, SignIn: &w.People, Exchange: w.exchange, Revocations: &w.Revocations,
 		LastUse: lastuse.NewRecorder(lastuse.Config{ // It does not run, so all uses stay in its queue.
 			Shards: 1, ShardOf: func(model.Ref) int { return 0 }, Load: func(context.Context, model.Ref) (lastuse.Day, error) { return 0, nil },
