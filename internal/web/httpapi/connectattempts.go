@@ -28,16 +28,31 @@ func (a *api) listConnectAttempts(req *request) error {
 		}
 	}
 	list := wire.ConnectAttemptList{Attempts: []wire.ConnectAttempt{}}
+	sees := make(map[model.Ref]bool) // An account may have been given to a user since its link was made.
 	for _, attempt := range attempts {
-		// The account may have been given to a user since the link was made.
-		switch err := req.key.CheckTaken(&req.ctx, a.Accounts, attempt.Link.Ref); {
-		case err == nil, errors.Is(err, access.ErrShared):
+		ref := attempt.Link.Ref
+		if _, isKnown := sees[ref]; !isKnown {
+			if sees[ref], err = req.wouldSee(ref); err != nil {
+				return err
+			}
+		}
+		if sees[ref] {
 			list.Attempts = append(list.Attempts, connectAttemptOf(attempt))
-		case !errors.Is(err, model.ErrExists):
-			return err
 		}
 	}
 	return req.json(http.StatusOK, list)
+}
+
+// wouldSee reports whether the key sees an account, or the account does not exist.
+func (req *request) wouldSee(ref model.Ref) (bool, error) {
+	switch err := req.key.CheckTaken(&req.ctx, req.a.Accounts, ref); {
+	case err == nil, errors.Is(err, access.ErrShared):
+		return true, nil
+	case errors.Is(err, model.ErrExists):
+		return false, nil
+	default:
+		return false, err
+	}
 }
 
 func connectAttemptOf(a connect.Attempt) wire.ConnectAttempt {

@@ -32,6 +32,8 @@ type FakeAccounts struct {
 	Revoke  model.Revoke // of the last disconnect
 	NoteErr error        // the error of NoteHandout
 	Noted   []string     // the handouts
+	// AccountReads counts the calls of Account.
+	AccountReads int
 	// ListTakes is how long a page of all tenants takes.
 	ListTakes time.Duration
 	// DuringWait is called before each token is returned, unless it is nil.
@@ -208,6 +210,7 @@ func (f *FakeAccounts) NoteHandout(_ context.Context, ref model.Ref, to model.Ha
 func (f *FakeAccounts) Account(_ context.Context, ref model.Ref) (model.AccountView, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	f.AccountReads++
 	r, err := f.get(ref)
 	if err != nil {
 		return model.AccountView{}, err
