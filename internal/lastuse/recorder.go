@@ -125,6 +125,13 @@ func (r *Recorder) Forget(ref model.Ref) {
 // ForgetTenant makes the Recorder report the next use of each of a tenant's accounts. It does not block.
 func (r *Recorder) ForgetTenant(tenant string) { r.deletionsOf(tenant).Add(1) }
 
+// ForgetAll is [Recorder.ForgetTenant] for all tenants.
+func (r *Recorder) ForgetAll() {
+	for i := range r.deletions {
+		r.deletions[i].Add(1)
+	}
+}
+
 // LastDay returns the day of an account's last recorded use. It includes the uses that still wait at this node.
 func (r *Recorder) LastDay(ctx context.Context, ref model.Ref) (Day, error) {
 	r.mu.Lock()

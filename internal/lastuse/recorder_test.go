@@ -154,6 +154,9 @@ func TestANewAccountWithTheNameOfADeletedOneIsRecorded(t *testing.T) {
 		x.ForgetTenant("acme")
 		x.noteMany(2)
 		x.wantSaved(t, "after the deletion of the tenant", 5)
+		x.ForgetAll()
+		x.noteMany(2)
+		x.wantSaved(t, "after a snapshot, which may hide deletions", 7)
 	})
 }
 

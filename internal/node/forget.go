@@ -7,7 +7,7 @@ import (
 )
 
 // forgetDeleted has the proxy and the recorders of reads forget accounts when they are deleted. Only a shard's replicas
-// see the removal of an account, but all nodes see the deletion of a tenant.
+// see the removal of an account, but all nodes see the deletion of a tenant or a user.
 func (core *Core) forgetDeleted(p *proxy.Proxy) {
 	core.db.OnRemoval(func(ref model.Ref) {
 		p.Forget(ref)
@@ -17,12 +17,16 @@ func (core *Core) forgetDeleted(p *proxy.Proxy) {
 	core.Member.KV().OnChange(func(keys []string) {
 		if keys == nil { // A snapshot has replaced the registry.
 			p.ForgetAll()
+			core.LastUse.ForgetAll()
 		}
 		for _, key := range keys {
 			if deleted, ok := jobs.TenantOfDeletion(key); ok {
 				p.ForgetTenant(deleted)
 				core.Audit.NoteDeletion(model.Ref{Tenant: deleted})
 				core.LastUse.ForgetTenant(deleted)
+			}
+			if tenant, ok := jobs.TenantOfUserDeletion(key); ok { // The tenant's other accounts are reported again, without a write.
+				core.LastUse.ForgetTenant(tenant)
 			}
 		}
 	})

@@ -1,7 +1,9 @@
 package node_test
 
 import (
+	"encoding/json"
 	"net/http"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -67,5 +69,42 @@ func TestAUseAtAnyNodeIsShownAtAll(t *testing.T) {
 			c.Balance()
 		}
 		check("after restarts")
+	})
+}
+
+func TestANodeWithoutAReplicaRecordsTheSuccessorOfADeletedAccount(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.Start(t, nodetest.Options{Shards: 1})
+		c.Integrate(nodetest.Integration, nodetest.Spec())
+		c.Start("n4") // A shard has three replicas.
+		c.Settle()
+		names := c.Names()
+		outsider := names[slices.IndexFunc(names, func(name string) bool { return !c.Core(name).Member.Holds(0) })]
+		ref := nodetest.Ref(0)
+		for _, path := range []string{"/v1/tenants/" + ref.Tenant + "/users/ann", "/v1/tenants/" + ref.Tenant, ""} {
+			grant := c.Grant(ref)
+			grant.User = "ann"
+			_, _, err := c.Core("n1").Accounts().Import(t.Context(), grant)
+			c.Must(err)
+			_, err = c.API(outsider, nodetest.AdminKey).Token(t.Context(), ref.String(), 0)
+			c.Must(err)
+			time.Sleep(10 * time.Second)
+			if day, err := c.Core("n1").LastUse.LastDay(t.Context(), ref); err != nil || day == 0 {
+				t.Fatalf("before the deletion of %q, no use is stored: %v", path, err)
+			}
+			if path == "" {
+				break
+			}
+			if w := c.Call("n1", nodetest.AdminKey, "DELETE "+path, ""); w.Code >= http.StatusBadRequest {
+				t.Fatal(w.Body)
+			}
+			c.Await(time.Minute, "the deletion", func() bool {
+				var deletion wire.TenantDeletion
+				err := json.NewDecoder(c.Call("n1", nodetest.AdminKey, "GET "+path+"/deletion", "").Body).Decode(&deletion)
+				return err == nil && deletion.Stage == wire.StageDone
+			})
+			time.Sleep(time.Second) // until all nodes know that
+		}
 	})
 }

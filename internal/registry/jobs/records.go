@@ -51,6 +51,17 @@ func TenantOfDeletion(key string) (tenant string, ok bool) {
 	return strings.CutPrefix(key, prefixDeletion)
 }
 
+// TenantOfUserDeletion is like [TenantOfDeletion] for the deletion of a user, whether it is under way or done.
+func TenantOfUserDeletion(key string) (tenant string, ok bool) {
+	for _, prefix := range []string{prefixUserDeletion, prefixDeletedUser} {
+		if name, ok := strings.CutPrefix(key, prefix); ok {
+			tenant, _, _ = strings.Cut(name, "/")
+			return tenant, true
+		}
+	}
+	return "", false
+}
+
 func (rs Records) job(key string) (Job, uint64, error) {
 	value, rev, err := rs.KV.Get(key)
 	if err != nil {
