@@ -2,6 +2,7 @@ package dashboard
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/grantd/grantd/wire"
@@ -21,5 +22,23 @@ func TestScopesOfAnAccount(t *testing.T) {
 	}
 	if !slices.Equal(all, want) {
 		t.Errorf("%+v, want\n%+v", all, want)
+	}
+}
+
+func TestAnAccountWithAWithheldScopeIsNotGreen(t *testing.T) {
+	for _, tc := range []struct {
+		missing    []string
+		resting    bool
+		look, says string
+	}{
+		{nil, false, "good", "Nothing to do"},
+		{[]string{"openid", "offline_access"}, false, "good", "Nothing to do"},
+		{[]string{"calendar", "offline_access", "tasks"}, false, "warn", "not granted calendar, tasks."},
+		{[]string{"calendar"}, true, "warn", "A new link"},
+	} {
+		a := wire.Account{State: wire.StateActive, Type: wire.TypeOAuth2, RequestedScopes: append([]string{"mail"}, tc.missing...), MissingScopes: tc.missing, Resting: tc.resting}
+		if s := (accountFacts{Account: a}).status(); s.Look != tc.look || !strings.Contains(s.Text, tc.says) {
+			t.Errorf("without %q, the status is %+v", tc.missing, s)
+		}
 	}
 }

@@ -204,12 +204,31 @@ func (a accountFacts) callsFail() status {
 	}
 }
 
+// withheldScopes leaves out the scopes that many providers grant without listing them.
+func (a accountFacts) withheldScopes() []string {
+	return slices.DeleteFunc(slices.Clone(a.MissingScopes), func(scope string) bool { return scope == "openid" || scope == "offline_access" })
+}
+
+// lacksScopes is for an account that has not got all scopes that were requested.
+func (a accountFacts) lacksScopes() status {
+	advice := "An administrator at the provider may have to allow it."
+	if a.Type == wire.TypeOAuth2 {
+		advice = "A new link asks the customer again, whose administrator may have to allow it first."
+	}
+	return status{
+		Look: "warn", Title: "Some scopes were not granted",
+		Text: "The provider has not granted " + strings.Join(a.withheldScopes(), ", ") + ". Calls that need this access may fail. " + advice,
+	}
+}
+
 // unremarkable says that the account works, if that was seen.
 func (a accountFacts) unremarkable() status {
 	t := credentialTypeOf(a.Account)
 	switch {
 	case len(a.CallFailures) > 0 && a.CallFailures[0].EndedAt.IsZero():
 		return status{Look: "warn", Title: "The last call failed", Text: "That was on " + dayAndTime(a.CallFailures[0].LastAt) + ". The next call shows whether the cause is gone."}
+	case len(a.withheldScopes()) > 0:
+		return a.lacksScopes()
 	case !t.Stored && a.LastRefreshAt.IsZero() && len(a.RequestedScopes) == 0:
 		return status{Title: "Not refreshed yet", Text: "The first refresh shows whether the provider accepts these credentials."}
 	case a.Resting:
