@@ -33,8 +33,8 @@ func TestAReconnectNamesAndPreselectsItsAccount(t *testing.T) {
 			bubble(t, func(t *testing.T, r *rig) {
 				r.pick(r.signIn(NewLink{Options: chooses}, profileOf("ada", "a", "b")), 1)
 				link := r.link(c.link)
-				if page, err := r.Look(t.Context(), link); err != nil || !reflect.DeepEqual(page.Who, c.who) {
-					t.Errorf("the page names %+v, %v", page.Who, err)
+				if page, err := r.Look(t.Context(), link); err != nil || !reflect.DeepEqual(page.Who, c.who) || page.TakesOver != c.link.AllowOtherIdentity {
+					t.Errorf("the page is %+v, %v", page, err)
 				}
 				v := r.comeBack(link, r.start(link), profileOf("ada", "a"))
 				if asked := r.lastRequest(); asked.Hint != c.hint || asked.ChooseAccount != c.link.ChooseAccount || !reflect.DeepEqual(v.Who, c.who) {

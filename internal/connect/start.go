@@ -36,6 +36,7 @@ type View struct {
 	InputsURL, InputsHelp string
 	Attempt               string
 	Again                 bool // the account exists and is authorised again
+	TakesOver             bool // the link accepts another person than the account's holder
 	Who                   Who  // the account that is authorised again
 	Untested              bool // the entry has no way to test the entered values
 	// CancelURL leads from the form for Inputs back to the application; empty: the link has no return URL.
@@ -78,6 +79,7 @@ func (c *Connect) Look(ctx context.Context, link string) (View, error) {
 	v.PlainOrigins = plainOrigins(with, r)
 	account, err := c.accounts.Account(ctx, r.ref())
 	v.Again = err == nil
+	v.TakesOver = v.Again && r.AllowOtherIdentity
 	if r.Reconnects {
 		v.Who = whoOf(c.shownProfile(ctx, r, r.ref()))
 	}

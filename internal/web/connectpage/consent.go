@@ -25,17 +25,21 @@ func begin(v connect.View, accept string) (t texts, words []string, p Page, err 
 		return t, nil, p, err
 	}
 	words = t.names(v.Product, v.Provider)
-	name := "connect"
-	if v.Again {
-		name = "connect_again"
-	}
-	text := t.message(name, words...)
-	if v.Again && v.Inputs != nil {
-		text = []string{text[0], t.word("enter_again", words...)}
+	text, account := t.message("connect", words...), t.account(v.Who)
+	switch {
+	case v.TakesOver:
+		text = t.message("take_over", words...)
+		if account != nil {
+			account.Label = t.word("previous_account")
+		}
+	case v.Again && v.Inputs != nil:
+		text = []string{t.message("connect_again", words...)[0], t.word("enter_again", words...)}
+	case v.Again:
+		text = t.message("connect_again", words...)
 	}
 	return t, words, Page{
 		Status: http.StatusOK, Language: t.language, Product: v.Product, Branding: v.Branding, Provider: markOf(v.Provider, v.Logo), Title: text[0], Text: text[1:],
-		Account: t.account(v.Who),
+		Account: account,
 	}, nil
 }
 
