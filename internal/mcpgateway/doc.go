@@ -40,7 +40,6 @@
 //	transport.go     Streamable HTTP: one message, and its answer as JSON or as a stream
 //	refusal.go       the table of answers without a result
 //	serveranswer.go  what a server said in such an answer
-//	untrusted.go     the bounds of a server's texts
 //	tool.go          a server's list of tools, made safe for strict clients
 //	schema.go        the repair of schemas that are not valid
 //	inputschema.go   input schemas in the form that models accept

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/grantd/grantd/internal/input/clean"
 )
 
 // The APIs of models accept less than JSON Schema allows. They want a plain object with properties at the top of an
@@ -137,14 +139,14 @@ func (m *merger) add(schema object) (required []string) {
 			}
 		}
 	}
-	return distinct(required)
+	return clean.Distinct(required)
 }
 
 // properties returns each property with a schema that accepts what any branch accepts. The top's own properties
 // apply to all branches, and so stay as they are.
 func (m *merger) properties(own object) (all members) {
 	for _, name := range m.names {
-		choices := distinct(m.schemas[name])
+		choices := clean.Distinct(m.schemas[name])
 		schema := choices[0]
 		if own[name] == nil && len(choices) > 1 {
 			schema = `{"anyOf":[` + strings.Join(choices, ",") + `]}`

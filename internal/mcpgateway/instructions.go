@@ -1,5 +1,7 @@
 package mcpgateway
 
+import "github.com/grantd/grantd/internal/input/untrusted"
+
 // A server's instructions say how to use its tools. A model would take them for grantd's own words if they were in
 // grantd's instructions or descriptions. So they appear only in results, as JSON, below one member.
 
@@ -18,7 +20,7 @@ type serverInstructions struct {
 
 // instructionsIn returns the instructions in the result of a handshake, or nil if there are none.
 func instructionsIn(result object) *serverInstructions {
-	text, whole := clip(result.text("instructions"), maxInstructionBytes)
+	text, whole := untrusted.Clip(result.text("instructions"), maxInstructionBytes)
 	if text == "" {
 		return nil
 	}

@@ -102,14 +102,3 @@ func (all members) encode() json.RawMessage {
 	}
 	return slices.Concat([]byte("{"), bytes.Join(pairs, []byte(",")), []byte("}"))
 }
-
-// distinct returns the texts without repetitions, in their order.
-func distinct(texts []string) (kept []string) {
-	seen := make(map[string]bool, len(texts))
-	for _, text := range texts {
-		if !seen[text] {
-			seen[text], kept = true, append(kept, text)
-		}
-	}
-	return kept
-}

@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+
+	"github.com/grantd/grantd/internal/input/clean"
 )
 
 // Clients compile the schemas of a list, and the APIs of models check them. Both refuse the whole list for one
@@ -94,7 +96,7 @@ func isListOf(v json.RawMessage, valid func(json.RawMessage) bool) bool {
 }
 
 func isSetOfTexts(v json.RawMessage) bool {
-	return isListOf(v, isText) && len(distinct(asTexts(v))) == len(asList(v))
+	return isListOf(v, isText) && len(clean.Distinct(asTexts(v))) == len(asList(v))
 }
 
 // isValidKeyword reports whether a keyword of a schema has a value that the dialect 2020-12 allows.
@@ -189,7 +191,7 @@ func repairKeywords(schema object, _ []string) (changed bool) {
 		changed = true
 		switch {
 		case keyword == "required" && isListOf(value, isText):
-			schema[keyword] = encode(distinct(asTexts(value)))
+			schema[keyword] = encode(clean.Distinct(asTexts(value)))
 		case keyword == "properties" && isObject(value):
 			schema[keyword] = withObjectsAsSchemas(asMembers(value)).encode()
 		default:

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/wire"
 )
@@ -30,7 +31,7 @@ func (x *exchange) adviseOnScopes(ctx context.Context, c *connection, demanded [
 	}
 	// A link also asks for the scopes that the account has. If those are not known, the integration's stand in.
 	if len(has.Granted)+len(has.Requested) == 0 {
-		lacking = distinct(slices.Concat(c.integration.ConsentScopes(), lacking))
+		lacking = clean.Distinct(slices.Concat(c.integration.ConsentScopes(), lacking))
 	}
 	link, err := x.link(ctx, c, lacking...)
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/grantd/grantd/internal/input/untrusted"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/oauth"
 )
@@ -44,8 +45,8 @@ func newRefusal(method string, s *session, res *http.Response, body []byte, rpc 
 		message = rpc.Message
 	}
 	r.said.Status = res.StatusCode
-	r.said.Code, _ = clip(cmp.Or(header.Code, code), maxSaidCode)
-	r.said.Message, _ = clip(cmp.Or(message, header.Description), maxSaidMessage)
+	r.said.Code, _ = untrusted.Clip(cmp.Or(header.Code, code), maxSaidCode)
+	r.said.Message, _ = untrusted.Clip(cmp.Or(message, header.Description), maxSaidMessage)
 	r.said.Scopes = header.Scopes[:min(len(header.Scopes), model.MaxNeededScopes)]
 	if r.hasRPCCode(codeURLElicitation) {
 		r.said.URLs = elicitedURLs(asObject(rpc.Data))
@@ -74,7 +75,7 @@ func errorInBody(header http.Header, body []byte) (code, message string) {
 // elicitedURLs returns the pages that the data of the error codeURLElicitation names.
 func elicitedURLs(data object) (urls []string) {
 	for _, elicitation := range asList(data["elicitations"]) {
-		url, whole := clip(asObject(elicitation).text("url"), maxSaidURL)
+		url, whole := untrusted.Clip(asObject(elicitation).text("url"), maxSaidURL)
 		if whole && url != "" && len(urls) < maxSaidURLs {
 			urls = append(urls, url)
 		}

@@ -2,10 +2,8 @@ package proxy
 
 import (
 	"net/http"
-	"strings"
-	"unicode"
-	"unicode/utf8"
 
+	"github.com/grantd/grantd/internal/input/untrusted"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -19,7 +17,7 @@ const (
 
 // failedCallOf names a request. tool may be empty.
 func failedCallOf(r *http.Request, tool string) model.FailedCall {
-	return model.FailedCall{Method: printable(r.Method, maxMethodBytes), Tool: printable(tool, maxToolBytes), RequestID: requestIDOf(r.Context())}
+	return model.FailedCall{Method: untrusted.Name(r.Method, maxMethodBytes), Tool: untrusted.Name(tool, maxToolBytes), RequestID: requestIDOf(r.Context())}
 }
 
 // toolOf returns the name of the MCP tool that a request calls, or "". The header serves for a body that was not kept.
@@ -38,20 +36,4 @@ func (f *forward) toolOf(r *http.Request) string {
 		return decodeMCPName(r.Header.Get("Mcp-Name"))
 	}
 	return ""
-}
-
-// printable returns a copy of at most limit bytes, in which characters that could control a terminal or the direction
-// of text are replaced. A text that was cut ends with an ellipsis.
-func printable(s string, limit int) string {
-	const ellipsis = "…"
-	var b []byte
-	for _, r := range s {
-		if !unicode.IsPrint(r) {
-			r = utf8.RuneError
-		}
-		if b = utf8.AppendRune(b, r); len(b) > limit {
-			return strings.ToValidUTF8(string(b[:limit-len(ellipsis)]), "") + ellipsis
-		}
-	}
-	return string(b)
 }

@@ -70,3 +70,15 @@ func List(text string) []string {
 	}
 	return list
 }
+
+// Distinct returns the entries of a list without repetitions, in their order.
+func Distinct(list []string) (kept []string) {
+	seen := make(map[string]bool, len(list))
+	for _, entry := range list {
+		if !seen[entry] {
+			seen[entry] = true
+			kept = append(kept, entry)
+		}
+	}
+	return kept
+}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/loader"
+	"github.com/grantd/grantd/internal/input/clean"
 	"github.com/grantd/grantd/internal/integration"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/oauth"
@@ -31,20 +32,11 @@ func (f *findings) registrationScopes() []string {
 		return slices.Concat(scopes, []string{scope})
 	}
 	usual := with(slices.Concat(f.scopes, f.listed), catalog.OfflineAccess)
-	return slices.Compact([]string{
-		scopeText(with(usual, integration.OpenIDScope)), scopeText(usual), scopeText(with(f.scopes, catalog.OfflineAccess)), scopeText(f.scopes), "",
-	})
-}
-
-// scopeText joins scopes without repeating one.
-func scopeText(scopes []string) string {
-	var kept []string
-	for _, scope := range scopes {
-		if !slices.Contains(kept, scope) {
-			kept = append(kept, scope)
-		}
+	var values []string
+	for _, scopes := range [][]string{with(usual, integration.OpenIDScope), usual, with(f.scopes, catalog.OfflineAccess), f.scopes, nil} {
+		values = append(values, strings.Join(clean.Distinct(scopes), " "))
 	}
-	return strings.Join(kept, " ")
+	return slices.Compact(values)
 }
 
 // allowScopes prepares an edit that keeps the registered client of old. It has the registration extended by the scopes
