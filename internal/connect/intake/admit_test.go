@@ -162,39 +162,24 @@ func TestAnOvertakenInstallNamesTheAccountWithTheNewerTokens(t *testing.T) {
 	}
 }
 
-func TestWhoIsNotified(t *testing.T) {
+func TestAFollowupReachesItsAccounts(t *testing.T) {
 	t.Parallel()
-	waitedBeside := func(a *admission, hasNewerTokens bool) {
-		a.grant.WaitsIn, a.previous = "link", activeAccount(otherRef)
-		a.situation.Previous = &Previous{HasNewerTokens: hasNewerTokens}
-	}
 	for name, c := range map[string]struct {
-		prepare  func(*admission)
-		decision Decision
-		want     []string
+		refusal, actionErr error
+		want               []string
 	}{
-		"an account keeps tokens that only seem newer": {prepare: func(a *admission) { waitedBeside(a, true) }, want: []string{"check globex/a"}},
-		"a grant is stored beside tokens that seem newer": {
-			prepare: func(a *admission) {
-				waitedBeside(a, true)
-				a.holder = activeAccount(ownRef)
-			},
-			want: []string{"check acme/a"},
-		},
-		"a grant is stored beside older tokens": {prepare: func(a *admission) {
-			waitedBeside(a, false)
-			a.holder = activeAccount(ownRef)
-		}},
-		"a link waits, and cannot lend its tokens to its target": {
-			prepare: func(a *admission) {
-				a.matches = []Match{{AccountView: *activeAccount(ownRef), Likeness: Same}, {AccountView: *activeAccount(otherRef), Likeness: Same}}
-			},
-			decision: Decision{Waits: true}, want: []string{"replaced globex/a"},
-		},
+		"the grant is stored":  {want: []string{"check acme/a", "replaced globex/a"}},
+		"the import fails":     {actionErr: model.ErrNoQuorum, want: []string{"check globex/a", "replaced acme/a", "replaced globex/a"}},
+		"the grant is dropped": {refusal: errNotConfirmed, want: []string{"check globex/a", "replaced acme/a", "replaced globex/a"}},
 	} {
 		a, cluster := newAdmission()
-		c.prepare(a)
-		if a.notify(t.Context(), c.decision); !slices.Equal(cluster.calls, c.want) {
+		a.previous = activeAccount(otherRef)
+		a.matches = []Match{{AccountView: *activeAccount(ownRef), Likeness: Same}, {AccountView: *a.previous, Likeness: Same}}
+		a.situation = Situation{Refusal: c.refusal, Invalidates: true, HasWaited: true, Previous: &Previous{HasNewerTokens: true}}
+		if c.refusal == nil && c.actionErr == nil {
+			a.holder = activeAccount(ownRef)
+		}
+		if a.notify(t.Context(), c.actionErr); !slices.Equal(cluster.calls, c.want) {
 			t.Errorf("%s: %q, want %q", name, cluster.calls, c.want)
 		}
 	}

@@ -39,6 +39,18 @@ type Situation struct {
 	IsLent, IsCopy bool
 	// Previous is the account that has had the external account's tokens until now; nil: there is none.
 	Previous *Previous
+
+	// The remaining fields affect only the [Followup].
+
+	// HasWaited is set if the grant has been admitted before, and was kept for a confirmation, a choice or a claim.
+	HasWaited bool
+	// Overlaps is set if another consent was exchanged at the same time, so that either may have invalidated the other.
+	Overlaps bool
+	// MayBeUninstalled is set if the app may have been uninstalled while the grant waited.
+	MayBeUninstalled bool
+	// HasFailed is set if the action could not be carried out.
+	HasFailed bool
+	Rivals    []Rival
 }
 
 // Previous describes the account whose tokens a consent has invalidated, or to which its grant is lent.
@@ -87,10 +99,18 @@ type Decision struct {
 	// that has got the tokens, or else the previous account.
 	Refusal error
 	Waits   bool
+
+	Followup Followup
 }
 
-// Decide says what happens to a grant.
+// Decide says what happens to a grant, and to the accounts that it concerns.
 func Decide(s Situation) Decision {
+	d := s.decideAction()
+	d.Followup = s.followup(&d)
+	return d
+}
+
+func (s *Situation) decideAction() Decision {
 	refusal := s.refusal()
 	switch {
 	case refusal != nil:

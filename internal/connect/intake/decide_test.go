@@ -3,6 +3,7 @@ package intake
 import (
 	"errors"
 	"iter"
+	"reflect"
 	"testing"
 	"time"
 
@@ -11,7 +12,7 @@ import (
 
 var errNotConfirmed = errors.New("the link was not confirmed")
 
-// everySituation yields all combinations of the fields.
+// everySituation yields all combinations of the fields that affect the action.
 func everySituation() iter.Seq[Situation] {
 	accounts := []*Previous{nil}
 	for _, role := range []Role{Unrelated, Target, Duplicate} {
@@ -141,7 +142,9 @@ func TestDecide(t *testing.T) {
 			Decision{Action: Identify, Refusal: model.ErrProviderUnavailable},
 		},
 	} {
-		if got := Decide(c.in); got != c.want {
+		got := Decide(c.in)
+		got.Followup = Followup{}
+		if !reflect.DeepEqual(got, c.want) {
 			t.Errorf("%s: %+v, want %+v", name, got, c.want)
 		}
 	}

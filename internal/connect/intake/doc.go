@@ -10,9 +10,10 @@
 //   - A grant is not revoked while an account or a waiting grant may depend on it (I9).
 //   - A stored grant that no account gets goes to the revoker, or has a recorded outcome, before its tokens are erased (I12).
 //
-// Where to look: decide.go has the rules, as one pure function. situation.go gathers its input, with the target's
-// opinion in target.go, the search in find.go and the comparison in compare.go. admit.go carries the decision out, and notify.go tells the accounts that
-// have lost their tokens. transfer.go refuses transfers early. lock.go orders the consents of one external account, and waiting.go has what all waiting
-// grants share. uninstall.go remembers uninstall notices for them. dropped.go accounts for the grants that no account gets.
+// Where to look: decide.go has the rules, as one pure function, and followup.go those for the accounts that are checked
+// or marked. situation.go gathers the input, with the target's opinion in target.go, the search in find.go and the
+// comparison in compare.go. admit.go carries the action out, and notify.go the follow-up. transfer.go refuses transfers
+// early. lock.go orders the consents of one external account, and waiting.go has what all waiting grants share.
+// uninstall.go remembers uninstall notices for them. dropped.go accounts for the grants that no account gets.
 // ../DESIGN.md has the reasons.
 package intake

@@ -10,50 +10,48 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
-// An entry can be wrong about which tokens a consent invalidates, and clocks about which consent was the last. So an
-// account is not declared broken here. It is told to compare its tokens with the consent's, and to ask the provider.
-
 // staleGrant is the age at which a waiting grant is checked once it is stored. The app may have been uninstalled.
 const staleGrant = 5 * time.Minute
 
-// notify has the accounts check their tokens that the decision has left in doubt.
-func (a *admission) notify(ctx context.Context, d Decision) {
+// notify carries out the [Followup], once the action has ended with an error or nil.
+func (a *admission) notify(ctx context.Context, actionErr error) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), notifyTimeout)
 	defer cancel()
-	s := &a.situation
-	if a.holder != nil && a.isInDoubt(ctx) {
+	a.describeResult(ctx, actionErr)
+	f := Decide(a.situation).Followup
+	if f.ChecksRecipient {
 		a.check(ctx, a.holder.Ref)
 	}
-	// A refused grant has not touched the previous account, unless consents invalidate each other.
-	concernsPrevious := s.Previous != nil && (s.Invalidates || d.Refusal == nil)
-	switch p := s.Previous; {
-	case d.Action == Identify && !s.IsInstall:
-		a.check(ctx, a.grant.Ref)
-	case s.Invalidates && s.IsUnidentified && d.Refusal == nil && !s.IsInstall && !a.grant.hasWaited():
+	if f.IdentifiesCopy {
 		copied := a.grant
 		copied.IsCopy = true
 		a.identify(ctx, copied)
-		if d.Waits {
-			a.check(ctx, a.grant.Ref)
-		}
-	case a.grant.hasWaited() && a.holder == nil && concernsPrevious && p.HasNewerTokens && !s.IsLent && !s.IsOutdated:
+	}
+	if f.ChecksTarget {
+		a.check(ctx, a.grant.Ref)
+	}
+	if f.ChecksPrevious {
 		a.check(ctx, a.previous.Ref)
 	}
-	for i := range a.matches {
-		if m := &a.matches[i]; a.hasLostTokens(m, d) {
-			a.noteReplaced(ctx, m.Ref, a.consentFor(m, d))
-		}
+	for _, r := range f.Replaced {
+		m := &a.matches[r.Rival]
+		a.noteReplaced(ctx, m.Ref, a.consentFor(m, r))
 	}
 }
 
-// isInDoubt reports whether the tokens that an account has just got may no longer work.
-func (a *admission) isInDoubt(ctx context.Context) bool {
-	g := &a.grant
-	if !g.hasWaited() || g.Kind() != model.KindOAuth2 {
-		return a.order.overlaps
+// describeResult adds to the situation what is certain only after the action. An uninstall notice that has come during
+// the import has found no account, and a refused step changes the roles.
+func (a *admission) describeResult(ctx context.Context, actionErr error) {
+	g, s := &a.grant, &a.situation
+	s.HasFailed = actionErr != nil
+	s.MayBeUninstalled = g.hasWaited() && g.Kind() == model.KindOAuth2 && a.mayBeUninstalled(ctx)
+	for i := range a.matches {
+		m := &a.matches[i]
+		s.Rivals = append(s.Rivals, Rival{
+			Role: a.roleOf(&m.AccountView), IsActive: m.State == model.StateActive, IsSame: m.Likeness == Same,
+			IsNamed: m.Ref == g.Ref, IsPrevious: a.previous != nil && m.Ref == a.previous.Ref,
+		})
 	}
-	hasRival := a.situation.Previous != nil && a.situation.Previous.HasNewerTokens
-	return hasRival || a.order.overlaps || a.mayBeUninstalled(ctx)
 }
 
 // mayBeUninstalled reports whether the app may have been uninstalled while the grant waited.
@@ -62,31 +60,19 @@ func (a *admission) mayBeUninstalled(ctx context.Context) bool {
 	return time.Since(g.ReceivedAt) > staleGrant || a.hadUninstallSince(ctx, g.Integration, g.SentAt)
 }
 
-// hasLostTokens reports whether an account has to learn of the consent now.
-func (a *admission) hasLostTokens(m *Match, d Decision) bool {
-	hasGotTokens := a.holder != nil && a.holder.Ref == m.Ref || a.grant.IsCopy && a.holder == nil && m.Ref == a.grant.Ref
-	keepsTokens := d.Waits && a.holder == nil && !a.situation.IsOutdated
-	getsTokensLater := keepsTokens && m.Likeness == Same && a.roleOf(&m.AccountView) != Unrelated
-	// The others were told when the grant arrived. The previous account may have been spared then.
-	wasTold := a.grant.hasWaited() && (a.situation.IsLent || a.situation.IsOutdated || d.Action == Leave)
-	return m.State == model.StateActive && !hasGotTokens && !getsTokensLater && !wasTold
-}
-
 // consentFor describes the consent to an account that has not got its tokens.
-func (a *admission) consentFor(m *Match, d Decision) model.LaterConsent {
+func (a *admission) consentFor(m *Match, r Replaced) model.LaterConsent {
 	hash := func(token model.Secret) []byte {
 		if token.IsZero() {
 			return nil
 		}
 		return m.HashOf(token)
 	}
-	isStored := a.holder != nil && a.holder.State == model.StateActive
-	waitsWithTokens := d.Waits && d.Action == Leave && a.situation.hasOwnTokens()
 	return model.LaterConsent{
 		Generation:        m.Credential.Generation,
 		AccessHash:        hash(model.AccessTokenOf(a.grant.Credential)),
 		RefreshHash:       hash(model.RefreshTokenOf(a.grant.Credential)),
-		IsForOtherAccount: isStored || waitsWithTokens && a.roleOf(&m.AccountView) == Unrelated,
+		IsForOtherAccount: r.IsForOtherAccount,
 	}
 }
 

@@ -72,6 +72,7 @@ func (a *admission) gather(ctx context.Context) error {
 		RefusesDuplicate: r.OnDuplicate == RefuseDuplicate, ForbidsTransfers: a.integration.ForbidsTransfers(),
 		Invalidates: a.invalidates(), IsUnidentified: !a.isIdentified() && g.hasFailedLookup() && !g.IsOverdue,
 		IsOutdated: a.order.isOutdated, IsLent: g.Loan != nil, IsCopy: g.IsCopy,
+		HasWaited: g.hasWaited(), Overlaps: a.order.overlaps,
 	}
 	if err := a.findMatches(ctx); err != nil {
 		return err
