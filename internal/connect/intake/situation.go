@@ -206,11 +206,20 @@ func (a *admission) findDuplicate(ctx context.Context) error {
 		// A consent that adds no organisation only repeats one of the person's earlier ones.
 		addsNothing := len(g.Profile.Organisations) == 0 && m.Profile.Holder.ID == g.Profile.Holder.ID
 		isPreferred := a.duplicate == nil || m.State == model.StateNeedsReauth && a.duplicate.State != model.StateNeedsReauth
-		if (m.Likeness == Same || addsNothing) && a.mayBeDuplicate(&m.AccountView) && isPreferred {
+		isAlike := m.Likeness == Same || addsNothing || a.reconnectsByName(m)
+		if isAlike && a.mayBeDuplicate(&m.AccountView) && isPreferred {
 			a.duplicate = &m.AccountView
 		}
 	}
 	return err
+}
+
+// reconnectsByName reports whether the request reconnects an account of which only the shop's name is known. Anybody
+// can import such an account, so the name is no reason for a repair, nor to refuse a request.
+func (a *admission) reconnectsByName(m *Match) bool {
+	isOfShop := a.situation.Invalidates && a.grant.Profile.Holder.ID == ""
+	isUndescribed := !profile.HasIDs(m.Profile) && m.hasLastingGrant()
+	return a.request.OnDuplicate == ReconnectDuplicate && isOfShop && isUndescribed
 }
 
 func (a *admission) mayBeDuplicate(other *model.AccountView) bool {
