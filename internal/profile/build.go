@@ -54,11 +54,11 @@ func Build(entry *catalog.Provider, e Evidence) (model.Profile, map[string]strin
 	switch known := e.Known.Holder; {
 	case holder.Source.Differs(known.Source) && holder.ID != known.ID: // It may be the same person.
 		b.Known = e.Known.ForOtherHolder()
-	case holder.ID != "" && known.ID != "" && holder.ID != known.ID:
+	case isOtherHolder(known, holder):
 		b.Known = model.Profile{}
 	}
 	p, elements := b.organisations()
-	if b.mustAskBeforeMoving(&p) {
+	if canAsk := b.IsNew && b.Choice != model.ChooseNever; canAsk && MovesOrganisation(entry, b.Known, p) {
 		p, elements = model.Profile{Organisations: p.Organisations, Undecided: true}, nil
 	}
 	p.Holder = holder

@@ -9,7 +9,6 @@ import (
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/apibase"
 	"github.com/grantd/grantd/internal/catalog/factrules"
-	"github.com/grantd/grantd/internal/catalog/profilerules"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -70,19 +69,6 @@ func (b *builder) afterConsent(ofGrant []Element) (model.Profile, []Element) {
 		return candidates, nil
 	}
 	return b.updated(known)
-}
-
-// mustAskBeforeMoving reports whether a consent would replace the account's only organisation although the provider
-// has not removed it. The person may have selected the wrong company, whose data the application would then mix up.
-func (b *builder) mustAskBeforeMoving(p *model.Profile) bool {
-	known := b.Known.Organisations
-	// An import's choice among several organisations is no person's, and lasts only while the provider lists it.
-	hasOnlyOne := len(known) == 1 && !known[0].Removed && !b.Known.Inferred
-	if !b.IsNew || b.Choice != model.ChooseIfUnclear || !hasOnlyOne {
-		return false
-	}
-	_, isKept := p.Organisation(known[0].ID)
-	return !isKept && len(p.Organisations) > 0 && !profilerules.ComparesOrganisation(b.entry)
 }
 
 // counts reports whether an element may be one of the account's organisations. That of another product counts only if

@@ -29,11 +29,11 @@ func TestWhatAConsentGivesAndWhenThePersonIsAsked(t *testing.T) {
 		"only somebody else's is left":        {"a", "b?", "-a", "b undecided", ""},
 		"all have left":                       {"a", "", "-a", "", ""},
 		"a choice stays":                      {"a chosen", "a b", "a chosen", "", "a b"},
-		"the chosen one has left":             {"a chosen", "b", "-a chosen", "b undecided", "b"},
+		"the chosen one has left":             {"a chosen", "b", "-a chosen", "b undecided", ""},
 		"the imported one stays":              {"a chosen by facts", "a b", "a chosen by facts", "", "a b"},
 		"the imported one has left":           {"a chosen by facts", "b", "b", "", ""},
-		"another one is selected":             {"a", "b", "b", "b undecided", "b"},
-		"others replace several":              {"a b", "c", "c", "", ""},
+		"another one is selected":             {"a", "b", "b", "b undecided", ""},
+		"others replace several":              {"a b", "c", "c", "c undecided", ""},
 	} {
 		want := ""
 		for mode, expected := range []string{model.ChooseNever: c.never, model.ChooseIfUnclear: c.ifUnclear, model.ChooseAlways: c.always} {

@@ -78,7 +78,8 @@ func (a *admission) gather(ctx context.Context) error {
 		return err
 	}
 	isPlainImport := len(a.matches) == 0 && !g.hasWaited() && !r.Waits && r.Refusal == nil && !a.mayHaveDuplicate()
-	if needsTarget := !g.isInstall() && (!isPlainImport || s.IsLent || r.IsClaim || NamesShop(a.integration)); needsTarget {
+	mayMoveTarget := r.IsClaim || NamesShop(a.integration) || a.comparesOrganisations()
+	if needsTarget := !g.isInstall() && (!isPlainImport || s.IsLent || mayMoveTarget); needsTarget {
 		var err error
 		if a.target, err = a.read(ctx, g.Ref); err != nil {
 			return err

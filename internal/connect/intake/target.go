@@ -21,6 +21,10 @@ var errOtherShop = &model.Unavailable{
 	Err: model.ErrOtherIdentity, Reason: "the consent is of another external account than the account has; a link with allow_other_identity accepts that",
 }
 
+var errOtherOrganisation = &model.Unavailable{
+	Err: model.ErrOtherIdentity, Reason: "the consent opens none of the account's organisations; allow_other_identity accepts that",
+}
+
 // askTarget finds out whether the target would refuse the grant, if more than its own import depends on that.
 func (a *admission) askTarget(ctx context.Context) error {
 	g, s := &a.grant, &a.situation
@@ -29,10 +33,8 @@ func (a *admission) askTarget(ctx context.Context) error {
 	if a.target == nil || hasTokens || s.Refusal != nil || s.HasDuplicate {
 		return nil
 	}
-	if movesShop, err := a.movesShop(ctx); err != nil {
+	if err := a.refuseMove(ctx); err != nil {
 		return err
-	} else if movesShop {
-		s.TargetRefusal = errOtherShop
 	}
 	if s.TargetRefusal != nil || !matters {
 		return nil
@@ -47,17 +49,36 @@ func (a *admission) askTarget(ctx context.Context) error {
 	return err
 }
 
-// movesShop reports whether the grant is of another shop than its target, and the request does not allow that. The
-// application has named the shop of a link itself, so there the provider must have confirmed both shops.
-func (a *admission) movesShop(ctx context.Context) (bool, error) {
-	g, isClaim := &a.grant, a.situation.IsClaim
-	isReconnect := NamesShop(a.integration) && a.target.State != model.StateDisconnected
-	if g.AllowOtherIdentity || a.target.Integration != g.Integration || !isClaim && !isReconnect {
-		return false, nil
+// refuseMove has the target refuse a grant of another shop or organisation, unless the request allows that.
+func (a *admission) refuseMove(ctx context.Context) error {
+	g, s, entry := &a.grant, &a.situation, &a.integration.Entry
+	isConnected := a.target.State != model.StateDisconnected
+	comparesShop := s.IsClaim || isConnected && NamesShop(a.integration)
+	comparesOrganisations := isConnected && a.comparesOrganisations()
+	if g.AllowOtherIdentity || a.target.Integration != g.Integration || !comparesShop && !comparesOrganisations {
+		return nil
 	}
 	had, err := a.ExternalOf(ctx, &a.target.Account)
-	areConfirmed := profile.HasIDs(had.Profile) && profile.HasIDs(g.external().Profile)
-	return (isClaim || areConfirmed) && isElsewhere(&a.integration.Entry, had, g.external()), err
+	brought := g.external()
+	// The application has named the shop of a link itself, so there the provider must have confirmed both shops.
+	areShopsKnown := s.IsClaim || profile.HasIDs(had.Profile) && profile.HasIDs(brought.Profile)
+	switch {
+	case err != nil:
+		return err
+	case comparesShop && areShopsKnown && isElsewhere(entry, had, brought):
+		s.TargetRefusal = errOtherShop
+	case comparesOrganisations && profile.MovesOrganisation(entry, had.Profile, brought.Profile):
+		s.TargetRefusal = errOtherOrganisation
+	}
+	return nil
+}
+
+// comparesOrganisations reports whether the grant can be refused for its organisations. That would leave the account
+// without valid tokens if the consent has invalidated them. A list of all of a person's consents shows a removal.
+func (a *admission) comparesOrganisations() bool {
+	g := &a.grant
+	namesSome := g.Kind() == model.KindOAuth2 && len(g.external().Profile.Organisations) > 0
+	return namesSome && !a.situation.Invalidates && !profile.ListsOtherConsents(&a.integration.Entry)
 }
 
 // describeReconnected finds out whether the recipient of a waiting grant has been connected again since, by a consent
