@@ -126,7 +126,9 @@ var kinds = map[reflect.Type]kind{
 	reflect.TypeFor[*rpcpb.Request_Calls](): account(owned, (*rpcpb.Request).GetCalls, answerCalls),
 	reflect.TypeFor[*rpcpb.Request_Notice](): account(owned, (*rpcpb.Request).GetNotice,
 		func(ctx context.Context, o Owned, ref model.Ref, m *rpcpb.NoticeRequest) (*rpcpb.Response, error) {
-			return noticedAnswer(o.NoteRevoked(ctx, ref, model.RevocationNotice{OccurredAt: fromTime(m.GetOccurredAt()), Reason: m.GetReason()}))
+			return noticedAnswer(o.NoteRevoked(ctx, ref, model.RevocationNotice{
+				OccurredAt: fromTime(m.GetOccurredAt()), Reason: m.GetReason(), Generation: m.GetGeneration(),
+			}))
 		}),
 	reflect.TypeFor[*rpcpb.Request_CheckGrant](): account(owned, (*rpcpb.Request).GetCheckGrant,
 		func(ctx context.Context, o Owned, ref model.Ref, _ *rpcpb.Ref) (*rpcpb.Response, error) {
@@ -421,7 +423,7 @@ func (n otherNode) Describe(ctx context.Context, ref model.Ref, again bool) (mod
 // NoteRevoked implements model.AccountOperations.
 func (n otherNode) NoteRevoked(ctx context.Context, ref model.Ref, notice model.RevocationNotice) (model.NoticeResult, error) {
 	return ask(ctx, n, &rpcpb.Request{Kind: &rpcpb.Request_Notice{Notice: &rpcpb.NoticeRequest{
-		Ref: toRef(ref), OccurredAt: toTime(notice.OccurredAt), Reason: notice.Reason}}},
+		Ref: toRef(ref), OccurredAt: toTime(notice.OccurredAt), Reason: notice.Reason, Generation: notice.Generation}}},
 		(*rpcpb.Response).GetNoticed, fromNoticed)
 }
 

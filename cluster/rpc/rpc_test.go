@@ -48,7 +48,7 @@ func calls() []call {
 	q := model.Query{Tenant: "acme", State: model.StateActive, Integration: "slack", After: crm, Limit: 10}
 	matching := q
 	matching.Match = model.Match{Facts: map[string]string{"team_id": "T1"}, Variables: map[string]string{"shop": "acme"}, GrantID: []byte("grant")}
-	notice := model.RevocationNotice{OccurredAt: noon, Reason: "app_uninstalled"}
+	notice := model.RevocationNotice{OccurredAt: noon, Reason: "app_uninstalled", Generation: 7}
 	slack := sample()
 	slack.Ref, slack.Integration = model.Ref{Tenant: "acme", ID: "sl"}, "slack"
 	tok := model.Token{Kind: model.KindOAuth2, Secret: model.NewSecret(canary), Username: "u", TokenType: "Bearer", ExpiresAt: noon, Scopes: []string{"a"}, Generation: 7}

@@ -193,6 +193,10 @@ func (a *accounts) Edit(ctx context.Context, ref model.Ref, _ model.Edit) (model
 }
 
 // NoteReplaced implements Accounts.
+func (*accounts) NoteRevoked(context.Context, model.Ref, model.RevocationNotice) (model.NoticeResult, error) {
+	return model.NoticeNewer, nil
+}
+
 func (*accounts) NoteReplaced(context.Context, model.Ref, model.LaterConsent) error { return nil }
 
 // Discard implements Accounts.

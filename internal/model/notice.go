@@ -14,6 +14,9 @@ type RevocationNotice struct {
 	OccurredAt time.Time
 	// Reason is the provider's name for the event, such as app_uninstalled. It may be empty.
 	Reason string
+	// Generation is that of the revoked credential, if the sender knows it. An account can get a grant long after its
+	// consent, so its history cannot show that. A leader of 1.3.0 or earlier ignores the field.
+	Generation uint64
 }
 
 // NoticeResult is what a [RevocationNotice] does to one account. The values are those of package wire.
@@ -76,15 +79,18 @@ func (n RevocationNotice) event() string {
 	return "an application reported that the provider revoked the grant at " + n.OccurredAt.UTC().Format("2006-01-02T15:04:05.000Z")
 }
 
-// Judge decides what the notice does to an account. history has all lines that the account keeps, newest
-// first. The notice revokes the grant only if the history shows that the account was last connected before
-// the event, by a person's consent or by an import of other credentials. Refreshes do not count, because
-// they continue the same grant.
+// Judge decides what the notice does to an account. history has all lines that the account keeps, newest first. Unless
+// the notice names the present generation, it revokes the grant only if the history shows that the account was last
+// connected before the event, by a person's consent or by an import of other credentials. Refreshes do not count,
+// because they continue the same grant.
 func (n RevocationNotice) Judge(a *Account, history []NumberedLine, now time.Time) NoticeResult {
 	outcomeLost := a.State == StateNeedsReauth && a.Reason == ReasonOutcomeLost
 	// Accounts in these states can become active again without a person, which the notice rules out.
 	if !a.MayRefresh() && !a.HoldsRefusedCredential() && !outcomeLost {
 		return NoticeInactive
+	}
+	if n.Generation != 0 && n.Generation == a.Credential.Generation {
+		return NoticeRevoked
 	}
 	history = withoutGaps(history, a.HistoryNext)
 	// If the provider's clock is ahead of ours, a repeated notice can seem to follow a newer consent.

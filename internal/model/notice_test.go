@@ -44,9 +44,22 @@ func TestNoticeNeedsEvidenceOfAnOlderConnection(t *testing.T) {
 	}
 }
 
+func TestANoticeOfAGenerationRevokesOnlyThatCredential(t *testing.T) {
+	now := time.Now()
+	history := []NumberedLine{{0, Line{What: WhatCreated, At: now}}}
+	for generation, want := range []NoticeResult{NoticeNewer, NoticeNewer, NoticeRevoked, NoticeNewer} {
+		a := Account{State: StateActive, HistoryNext: 1, UpdatedAt: now}
+		a.Credential.Generation = 2
+		notice := RevocationNotice{OccurredAt: now.Add(-time.Minute), Generation: uint64(generation)}
+		if got := notice.Judge(&a, history, now); got != want {
+			t.Errorf("generation %d: %s, want %s", generation, got, want)
+		}
+	}
+}
+
 func TestImplausibleNoticesAreRefused(t *testing.T) {
 	now := time.Now()
-	for _, n := range []RevocationNotice{{}, {OccurredAt: time.Unix(0, 0)}, {OccurredAt: now.Add(time.Hour)}, {now, "a\nb"}, {now, strings.Repeat("x", 129)}} {
+	for _, n := range []RevocationNotice{{}, {OccurredAt: time.Unix(0, 0)}, {OccurredAt: now.Add(time.Hour)}, {OccurredAt: now, Reason: "a\nb"}, {OccurredAt: now, Reason: strings.Repeat("x", 129)}} {
 		if err := n.Check(now); !errors.Is(err, ErrInvalid) {
 			t.Errorf("%+v: %v", n, err)
 		}

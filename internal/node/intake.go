@@ -30,8 +30,8 @@ func (core *Core) testGrant(ctx context.Context, g *intake.Grant, a *model.Accou
 		return false, false
 	}
 	isAccepted, isRefused = core.tryToken(ctx, ofGrant, model.Token{Kind: model.KindOAuth2, Secret: model.AccessTokenOf(g.Credential)})
-	if !isRefused {
-		return isAccepted, false
+	if !isRefused || a == nil {
+		return isAccepted, isRefused
 	}
 	token, err := core.Accounts().Token(ctx, a.Ref, 0)
 	if err != nil {
@@ -98,6 +98,11 @@ func (c connectAccounts) DisconnectForTransfer(ctx context.Context, ref model.Re
 // CheckGrant implements intake.Accounts.
 func (c connectAccounts) CheckGrant(ctx context.Context, ref model.Ref) (model.NoticeResult, error) {
 	return c.core.Accounts().CheckGrant(ctx, ref)
+}
+
+// NoteRevoked implements intake.Accounts.
+func (c connectAccounts) NoteRevoked(ctx context.Context, ref model.Ref, n model.RevocationNotice) (model.NoticeResult, error) {
+	return c.core.Accounts().NoteRevoked(ctx, ref, n)
 }
 
 // NoteReplaced implements intake.Accounts.

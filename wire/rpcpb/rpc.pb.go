@@ -5162,6 +5162,7 @@ type NoticeRequest struct {
 	Ref           *Ref                   `protobuf:"bytes,1,opt,name=ref,proto3" json:"ref,omitempty"`
 	OccurredAt    *timestamppb.Timestamp `protobuf:"bytes,2,opt,name=occurred_at,json=occurredAt,proto3" json:"occurred_at,omitempty"` // by the provider's clock
 	Reason        string                 `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`                           // the provider's name for the event
+	Generation    uint64                 `protobuf:"varint,4,opt,name=generation,proto3" json:"generation,omitempty"`                  // that of the revoked credential; 0: the time decides
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5215,6 +5216,13 @@ func (x *NoticeRequest) GetReason() string {
 		return x.Reason
 	}
 	return ""
+}
+
+func (x *NoticeRequest) GetGeneration() uint64 {
+	if x != nil {
+		return x.Generation
+	}
+	return 0
 }
 
 // ReplacedRequest says that a later consent has probably invalidated the tokens of an account.
@@ -9401,12 +9409,15 @@ const file_rpc_proto_rawDesc = "" +
 	"\tfind_keys\x18\x05 \x03(\fR\bfindKeys\"M\n" +
 	"\x0fDescribeRequest\x12$\n" +
 	"\x03ref\x18\x01 \x01(\v2\x12.grantd.rpc.v1.RefR\x03ref\x12\x14\n" +
-	"\x05again\x18\x02 \x01(\bR\x05again\"\x8a\x01\n" +
+	"\x05again\x18\x02 \x01(\bR\x05again\"\xaa\x01\n" +
 	"\rNoticeRequest\x12$\n" +
 	"\x03ref\x18\x01 \x01(\v2\x12.grantd.rpc.v1.RefR\x03ref\x12;\n" +
 	"\voccurred_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\n" +
 	"occurredAt\x12\x16\n" +
-	"\x06reason\x18\x03 \x01(\tR\x06reason\"\xc7\x01\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\x12\x1e\n" +
+	"\n" +
+	"generation\x18\x04 \x01(\x04R\n" +
+	"generation\"\xc7\x01\n" +
 	"\x0fReplacedRequest\x12$\n" +
 	"\x03ref\x18\x01 \x01(\v2\x12.grantd.rpc.v1.RefR\x03ref\x12\x1e\n" +
 	"\n" +

@@ -230,6 +230,10 @@ func (nodeAccounts) ImportNewer(context.Context, model.Import, bool) (model.Impo
 	return model.Imported{}, nil
 }
 
+func (nodeAccounts) NoteRevoked(context.Context, model.Ref, model.RevocationNotice) (model.NoticeResult, error) {
+	return model.NoticeNewer, nil
+}
+
 func (nodeAccounts) NoteReplaced(context.Context, model.Ref, model.LaterConsent) error { return nil }
 
 func (nodeAccounts) CheckGrant(context.Context, model.Ref) (model.NoticeResult, error) {

@@ -32,6 +32,8 @@ type admission struct {
 	target, duplicate, previous *model.AccountView
 	// matches are all accounts whose tokens the consent may have invalidated.
 	matches []Match
+	// uninstalledAt is the time in the notice of [Situation.IsUninstalled].
+	uninstalledAt time.Time
 	// holder is the account that has got the tokens.
 	holder *model.AccountView
 }

@@ -47,7 +47,8 @@ type Situation struct {
 	// Overlaps is set if another consent was exchanged at the same time, so that either may have invalidated the other.
 	Overlaps bool
 	// MayBeUninstalled is set if the app may have been uninstalled while the grant waited.
-	MayBeUninstalled bool
+	// IsUninstalled is set if a notice says so of this grant, and the provider has refused its token.
+	MayBeUninstalled, IsUninstalled bool
 	// HasFailed is set if the action could not be carried out.
 	HasFailed bool
 	Rivals    []Rival

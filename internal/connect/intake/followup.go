@@ -7,6 +7,8 @@ package intake
 type Followup struct {
 	// These have an account ask the provider whether its tokens work. The recipient is the one that has got the tokens.
 	ChecksRecipient, ChecksTarget, ChecksPrevious bool
+	// MarksRecipient puts the recipient into needs_reauth. Its check is still needed at a leader of an earlier version.
+	MarksRecipient bool
 	// IdentifiesCopy keeps a copy of the grant until the provider names its external account.
 	IdentifiesCopy bool
 	// Replaced are the accounts that must learn of the consent.
@@ -34,6 +36,7 @@ type Replaced struct {
 func (s *Situation) followup(d *Decision) (f Followup) {
 	isStored := s.isStoredBy(d)
 	seemsOvertaken := s.HasWaited && s.Previous != nil && s.Previous.HasNewerTokens
+	f.MarksRecipient = isStored && s.IsUninstalled
 	f.ChecksRecipient = isStored && (s.Overlaps || s.MayBeUninstalled || seemsOvertaken)
 
 	isAdmittedUnidentified := s.Invalidates && s.IsUnidentified && d.Refusal == nil && !s.HasWaited

@@ -42,7 +42,8 @@ func TestWhichAccountsAreCheckedOrMarked(t *testing.T) {
 
 		"two consents overlap":                           {Situation{Invalidates: true, Overlaps: true}, Followup{ChecksRecipient: true}},
 		"the app may have been uninstalled":              {Situation{HasWaited: true, MayBeUninstalled: true}, Followup{ChecksRecipient: true}},
-		"such a grant is dropped":                        {in: Situation{HasWaited: true, MayBeUninstalled: true, Refusal: errNotConfirmed}},
+		"the provider has confirmed a notice":            {Situation{HasWaited: true, MayBeUninstalled: true, IsUninstalled: true}, Followup{ChecksRecipient: true, MarksRecipient: true}},
+		"such a grant is dropped":                        {in: Situation{HasWaited: true, MayBeUninstalled: true, IsUninstalled: true, Refusal: errNotConfirmed}},
 		"a grant is stored beside older tokens":          {in: Situation{Invalidates: true, HasWaited: true, Previous: older}},
 		"a grant is stored beside seemingly newer ones":  {Situation{Invalidates: true, HasWaited: true, Previous: newer}, Followup{ChecksRecipient: true}},
 		"a grant is dropped beside seemingly newer ones": {Situation{Invalidates: true, HasWaited: true, Refusal: errNotConfirmed, Previous: newer}, Followup{ChecksPrevious: true}},

@@ -19,6 +19,9 @@ func (a *admission) notify(ctx context.Context, actionErr error) {
 	defer cancel()
 	a.describeResult(ctx, actionErr)
 	f := Decide(a.situation).Followup
+	if f.MarksRecipient {
+		a.noteUninstalled(ctx, a.holder)
+	}
 	if f.ChecksRecipient {
 		a.check(ctx, a.holder.Ref)
 	}
@@ -73,6 +76,13 @@ func (a *admission) consentFor(m *Match, r Replaced) model.LaterConsent {
 		AccessHash:        hash(model.AccessTokenOf(a.grant.Credential)),
 		RefreshHash:       hash(model.RefreshTokenOf(a.grant.Credential)),
 		IsForOtherAccount: r.IsForOtherAccount,
+	}
+}
+
+func (a *admission) noteUninstalled(ctx context.Context, account *model.AccountView) {
+	notice := model.RevocationNotice{OccurredAt: a.uninstalledAt, Generation: account.Credential.Generation}
+	if _, err := a.cfg.Accounts.NoteRevoked(ctx, account.Ref, notice); err != nil && !errors.Is(err, model.ErrNotFound) {
+		a.cfg.Logger.Warn("an uninstall notice could not be applied to a new account", "account", account.Ref.String(), "err", err)
 	}
 }
 

@@ -27,6 +27,7 @@ type Accounts interface {
 	Disconnect(ctx context.Context, ref model.Ref, revoke model.Revoke) (model.AccountView, error)
 	DisconnectForTransfer(ctx context.Context, ref model.Ref, generation uint64) (model.AccountView, error)
 	CheckGrant(ctx context.Context, ref model.Ref) (model.NoticeResult, error)
+	NoteRevoked(ctx context.Context, ref model.Ref, n model.RevocationNotice) (model.NoticeResult, error)
 	NoteReplaced(ctx context.Context, ref model.Ref, consent model.LaterConsent) error
 }
 
@@ -65,8 +66,8 @@ type Config struct {
 	// Identify keeps a grant whose external account is not known, asks the provider for a while, and admits the grant
 	// again with a refusal. It may be nil.
 	Identify func(context.Context, Grant) error
-	// TestGrant sends the access token of a grant to the provider. isRefused is set only if the provider accepts the
-	// account's token in the same request. Neither result is set if the provider cannot be asked. It may be nil.
+	// TestGrant sends the access token of a grant to the provider. With an account, isRefused is set only if the provider
+	// accepts that account's token in the same request. Neither result is set if the provider cannot be asked. It may be nil.
 	TestGrant func(context.Context, *Grant, *model.Account) (isAccepted, isRefused bool)
 	Logger    *slog.Logger
 }

@@ -97,7 +97,7 @@ func (a *admission) gather(ctx context.Context) error {
 	if err := cmp.Or(a.describePrevious(), a.describeReconnected(ctx), a.askTarget(ctx)); err != nil {
 		return err
 	}
-	return a.protectRecipient(ctx)
+	return a.testWaitingGrant(ctx)
 }
 
 // read returns an account, or nil if there is none.

@@ -132,18 +132,37 @@ func (a *admission) compareWith(ctx context.Context, account *model.Account) (co
 	return comparison{likeness: likeness, isOlder: age == model.NoticeRevoked, isNewer: age == model.NoticeNewer}, err
 }
 
-// protectRecipient keeps a grant that was uninstalled while it waited from replacing working tokens.
-func (a *admission) protectRecipient(ctx context.Context) error {
+// testWaitingGrant finds out whether a grant that is about to be stored was uninstalled while it waited.
+func (a *admission) testWaitingGrant(ctx context.Context) error {
 	g, recipient := &a.grant, cmp.Or(a.duplicate, a.target)
 	if a.cfg.TestGrant == nil || !g.hasWaited() || g.Kind() != model.KindOAuth2 {
 		return nil
 	}
 	d := Decide(a.situation)
-	isStored := d.Action == StoreInTarget || d.Action == StoreInDuplicate
-	replacesTokens := isStored && recipient != nil && recipient.State == model.StateActive && recipient.Integration == g.Integration
-	if !replacesTokens || !a.mayBeUninstalled(ctx) {
+	if isStored := d.Action == StoreInTarget || d.Action == StoreInDuplicate; !isStored || !a.mayBeUninstalled(ctx) {
 		return nil
 	}
+	if replacesTokens := recipient != nil && recipient.State == model.StateActive && recipient.Integration == g.Integration; replacesTokens {
+		return a.protectRecipient(ctx, recipient)
+	}
+	a.confirmNotice(ctx)
+	return nil
+}
+
+// confirmNotice asks the provider about a grant that a notice has named. The account's own check would hand the token
+// out until a second refusal, unless it is a refresh. That check remains if anything fails here.
+func (a *admission) confirmNotice(ctx context.Context) {
+	if !model.RefreshTokenOf(a.grant.Credential).IsZero() {
+		return
+	}
+	if at, err := a.findNotice(ctx); err == nil && !at.IsZero() {
+		a.uninstalledAt = at
+		_, a.situation.IsUninstalled = a.testGrant(ctx, nil)
+	}
+}
+
+// protectRecipient keeps a grant that was uninstalled from replacing working tokens.
+func (a *admission) protectRecipient(ctx context.Context, recipient *model.AccountView) error {
 	isAccepted, isRefused := a.testGrant(ctx, &recipient.Account)
 	if !isAccepted && !isRefused {
 		return a.judgeUntested(ctx, recipient)
@@ -178,7 +197,9 @@ func (a *admission) judgeUntested(ctx context.Context, recipient *model.AccountV
 	case hasConsentedAgain && mayKeepTokens:
 		a.keepTokensOf(recipient)
 	case !hasNothingToLose && !a.situation.IsOutdated:
-		a.situation.IsOutdated, err = a.isNamedByNotice(ctx)
+		var uninstalledAt time.Time
+		uninstalledAt, err = a.findNotice(ctx)
+		a.situation.IsOutdated = !uninstalledAt.IsZero()
 	}
 	return err
 }

@@ -123,8 +123,9 @@ func (s *Service) hashValues(ctx context.Context, in *integration.Integration, t
 	return hashes, err
 }
 
-// isNamedByNotice reports whether a notice says that the grant's external account was uninstalled after its consent.
-func (a *admission) isNamedByNotice(ctx context.Context) (bool, error) {
+// findNotice returns when a notice says that the grant's external account was uninstalled after its consent, or the
+// zero time.
+func (a *admission) findNotice(ctx context.Context) (occurredAt time.Time, err error) {
 	g, p := &a.grant, a.grant.external().Profile
 	filters := []profile.Filter{{HolderID: p.Holder.ID}}
 	for _, o := range p.Organisations {
@@ -134,20 +135,24 @@ func (a *admission) isNamedByNotice(ctx context.Context) (bool, error) {
 	for _, f := range filters {
 		keys, err := a.cfg.Profiles.Keys(ctx, f)
 		if err != nil {
-			return false, err
+			return occurredAt, err
 		}
 		values.ProfileKeys = append(values.ProfileKeys, keys...)
 	}
 	hashes, err := a.hashValues(ctx, a.integration, g.Ref.Tenant, &values)
 	if err != nil {
-		return false, err
+		return occurredAt, err
 	}
 	selectsGrant := func(selector []string) bool {
 		return !slices.ContainsFunc(selector, func(hash string) bool { return !slices.Contains(hashes, hash) })
 	}
-	return a.locks.Any(append(hashes, groupOfAllGrants), func(_ string, l *lockRecord) bool {
-		return l.UninstalledAt.After(g.ReceivedAt) && slices.ContainsFunc(l.Uninstalled, selectsGrant)
+	_, err = a.locks.Any(append(hashes, groupOfAllGrants), func(_ string, l *lockRecord) bool {
+		if l.UninstalledAt.After(g.ReceivedAt) && slices.ContainsFunc(l.Uninstalled, selectsGrant) {
+			occurredAt = l.UninstalledAt
+		}
+		return !occurredAt.IsZero()
 	})
+	return occurredAt, err
 }
 
 // groupOfAllGrants has the notices with an empty selector.
