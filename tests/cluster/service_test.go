@@ -37,7 +37,7 @@ func TestServiceBesideTheClusterGetsWhatItsKeyMay(t *testing.T) {
 	c := up(t, "n1", "n2", "n3")
 	c.register()
 	accounts := c.connect("acme", 6)
-	c.connect("umbrella", 1)
+	hidden := c.connect("umbrella", 1)
 	c.makeCerts(c.certs, "client", "billing")
 	c.makeCerts(c.path("foreign"), "client", "billing")
 	key := c.newKey(wire.NewKey{Tenant: "acme", Integrations: []string{integration}, Permissions: []string{wire.PermTokensRead}})
@@ -120,6 +120,7 @@ func TestServiceBesideTheClusterGetsWhatItsKeyMay(t *testing.T) {
 	if len(listed) != len(accounts) || after != nil {
 		t.Errorf("a list that each node went on with has %d accounts of %d, and goes on after %v", len(listed), len(accounts), after)
 	}
+	c.awaitLastUse(accounts, hidden[0])
 	c.checkSession(accounts[0].name) // here, because a cluster takes long to start
 	c.checkFormActsOnce()
 }

@@ -70,13 +70,23 @@ func upgradeOneByOne(t *testing.T, from release) {
 	c.settled()
 	l.quiet.Store(false)
 	c.refreshAll(accounts)
+	// Only this use of these accounts can be recorded. The old node leads some of their shards, and cannot store it.
+	rare := c.connect("rare", 12)
+	for _, a := range rare[1:] {
+		c.eventually(a.name+" is used", func() error {
+			_, err := c.nodes[1].api().Token(t.Context(), a.name, time.Second)
+			return err
+		})
+	}
 	change(c.nodes[2], now)
+	c.awaitLastUse(rare[1:], rare[0])
 	c.refreshAll(accounts) // with patches
 	c.prepareDowngrade(c.nodes[2])
 	change(c.nodes[2], before)
 	c.refreshAll(accounts)
 	change(c.nodes[2], now)
 	l.check()
+	c.awaitLastUse(rare[1:], rare[0])
 	c.checkGrants(t, accounts)
 }
 
