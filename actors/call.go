@@ -127,7 +127,7 @@ func (sh *shard) requestNarrowToken(ctx context.Context, rec *model.Account, j *
 func (sh *shard) sendRequest(ctx context.Context, rec *model.Account, j *job, old model.Secret) (*model.Grant, *model.Failure) {
 	sh.sys.failpoint(PointSending)
 	if deadline, _ := ctx.Deadline(); !sh.sys.attempts.Send(j.claim.Attempt, deadline, j.timeout/minTimeLeftDivisor) {
-		return nil, &model.Failure{Class: model.Transient, Code: health.NotSent, Detail: "the claim was over, or nearly, before the request was sent"}
+		return nil, &model.Failure{Class: model.Transient, Code: health.NotSent, Detail: "the claim had expired, or was about to, before the request was sent"}
 	}
 	request := rec.TokenRequest(old, model.Secret{})
 	request.Narrowing = j.request.Narrowing()

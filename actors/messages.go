@@ -128,7 +128,7 @@ const stopGracePeriod = time.Second
 // stopped owns nothing, and its shards take no messages.
 func (s *System) ask(ctx context.Context, req request) result {
 	if ctx.Err() != nil {
-		return result{err: &model.Unavailable{Err: model.ErrNoQuorum, Reason: "the time of the request was over before the change began", RetryAfter: time.Second}}
+		return result{err: &model.Unavailable{Err: model.ErrNoQuorum, Reason: "the request timed out before the change began", RetryAfter: time.Second}}
 	}
 	unknown := func(reason string) result {
 		return result{err: &model.Unavailable{Err: model.ErrUnknownOutcome, Reason: reason, RetryAfter: time.Second}}

@@ -24,7 +24,7 @@ const secondRefusalMaxGap = 48 * time.Hour
 func (a *account) withoutRefreshToken(w waiter) (err error) {
 	switch p := a.planner(); {
 	case p.ClockDoubt > 0:
-		return model.CauseClockJump.Refusal(model.ScopeNode, p.ClockDoubt, "the node's clock has jumped forward; whether the access token is over will be known then")
+		return model.CauseClockJump.Refusal(model.ScopeNode, p.ClockDoubt, "the node's clock has jumped forward; it cannot tell yet whether the access token has expired")
 	case !a.rec.CanServe(0, p.Now):
 		err = a.endWithoutRenewal(refusal.Expired, detailTokenExpired)
 	case !w.wantsAccount:
@@ -57,7 +57,7 @@ func (a *account) countReport() error {
 	if since >= schedule.ConfirmationGap && a.sys.clock.Wait(a.rec.UpdatedAt.Add(schedule.ConfirmationGap)) == 0 {
 		return a.endWithoutRenewal(refusal.ReportedAgain, "the provider's API refused "+protocol.CredentialName(a.rec)+" twice")
 	}
-	return reports.Unconfirmed(schedule.ConfirmationGap-since, "there is no refresh token, and one refusal does not prove that "+protocol.CredentialName(a.rec)+" is over; report it again if it is refused after Retry-After")
+	return reports.Unconfirmed(schedule.ConfirmationGap-since, "there is no refresh token, and one refusal does not prove that "+protocol.CredentialName(a.rec)+" has expired; report it again if it is refused after Retry-After")
 }
 
 // wasEntered reports whether the account has values that a person can enter again.
@@ -65,7 +65,7 @@ func (a *account) wasEntered() bool {
 	return !a.rec.Kind.Refreshes() && a.integration().Entry.ConnectBy == catalog.ByValues
 }
 
-const detailTokenExpired = "the access token is over"
+const detailTokenExpired = "the access token has expired"
 
 func (a *account) endWithoutRenewal(cause refusal.Kind, why string) error {
 	if a.rec.Kind.Refreshes() {

@@ -245,7 +245,7 @@ func (o *offerSender) offer(ctx context.Context, attempt string) bool {
 		sys.counters.OffersTaken.Add(1)
 		o.forget(attempt)
 	case time.Since(ans.At) > journalRetention && time.Since(o.started) > minOfferPeriod && sys.clock.Wait(ans.At.Add(journalRetention)) == 0:
-		o.drop(attempt, "no owner took it in "+journalRetention.String(), err)
+		o.drop(attempt, "no leader took it in "+journalRetention.String(), err)
 	}
 	return taken
 }

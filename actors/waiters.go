@@ -94,7 +94,7 @@ func (a *account) answerWaiters(err error) {
 		case err != nil:
 			w.fail(err)
 		case newer:
-			w.reply <- result{err: &model.Unavailable{Err: model.ErrProviderUnavailable, Reason: "the new token is over already", RetryAfter: time.Second}}
+			w.reply <- result{err: &model.Unavailable{Err: model.ErrProviderUnavailable, Reason: "the new token has already expired", RetryAfter: time.Second}}
 		default:
 			again = append(again, w)
 		}

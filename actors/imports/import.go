@@ -110,7 +110,7 @@ func (im *Import) sparesGrant() bool {
 
 // UnknownKindReason says why this version leaves an account of an unknown kind alone.
 func UnknownKindReason(rec *model.Account) string {
-	return fmt.Sprintf("a newer version of grantd has stored the account with type %s; upgrade the node that owns it", rec.Kind)
+	return fmt.Sprintf("a newer version of grantd has stored the account with type %s; upgrade the leader of its shard", rec.Kind)
 }
 
 // HasRawValues reports whether a version without the kind values has stored an import of that kind

@@ -124,7 +124,7 @@ func (g *Group) Prove(ctx context.Context, term uint64) error {
 		return fmt.Errorf("%w: group %d could not prove that it leads", model.ErrNotOwner, g.id)
 	}
 	if now, _ := g.IsLeader(); now != term {
-		return fmt.Errorf("%w: term %d of group %d is over", model.ErrNotOwner, term, g.id)
+		return fmt.Errorf("%w: term %d of group %d has ended", model.ErrNotOwner, term, g.id)
 	}
 	return nil
 }

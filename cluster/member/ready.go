@@ -76,13 +76,13 @@ func (m *Member) lacks() error {
 	}
 	switch wasReady := m.sound.Load() != nil; {
 	case len(missing) == shards:
-		return errors.New("no shard has an owner that this node knows")
+		return errors.New("no shard has a leader that this node knows")
 	case wasReady || len(missing) == 0:
 		return nil
 	case len(missing) == 1:
-		return fmt.Errorf("shard %s has no owner that this node knows", missing[0])
+		return fmt.Errorf("shard %s has no leader that this node knows", missing[0])
 	}
-	return fmt.Errorf("shards %s have no owner that this node knows", strings.Join(missing, ", "))
+	return fmt.Errorf("shards %s have no leader that this node knows", strings.Join(missing, ", "))
 }
 
 // maintain does what a node does every second until it closes: it notes whether it is

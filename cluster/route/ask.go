@@ -55,9 +55,9 @@ func judge(err error, idempotent bool) step {
 }
 
 var (
-	errNoOwner = errors.New("this node knows no owner of the shard")
+	errNoOwner = errors.New("this node knows no leader of the shard")
 	// errReach is the cause of a context that ended because a replica shall be asked, or has answered.
-	errReach = errors.New("the owner did not answer in time")
+	errReach = errors.New("the leader did not answer in time")
 )
 
 // unreached wraps the reason why the owner did not answer. For callers, the request was
@@ -65,7 +65,7 @@ var (
 type unreached struct{ cause error }
 
 // Error describes the condition in one line.
-func (u *unreached) Error() string { return "owner not reached: " + u.cause.Error() }
+func (u *unreached) Error() string { return "leader not reached: " + u.cause.Error() }
 
 // Unwrap returns the cause.
 func (u *unreached) Unwrap() error { return u.cause }
@@ -129,7 +129,7 @@ func ask[T any](ctx context.Context, r *Router, q *request[T]) (v T, err error) 
 		switch {
 		case next == unknown:
 			r.counters.Unknown.Add(1)
-			return v, &unreached{&model.Unavailable{Err: model.ErrUnknownOutcome, Reason: "the connection to the owner broke, or its answer took too long", RetryAfter: time.Second}}
+			return v, &unreached{&model.Unavailable{Err: model.ErrUnknownOutcome, Reason: "the connection to the leader broke, or its answer took too long", RetryAfter: time.Second}}
 		case next == final, failures > maxFailed:
 			return v, err
 		case ctx.Err() != nil, at.node == "" && time.Since(q.begun) >= isolatedWait && r.cfg.Isolated():
@@ -212,7 +212,7 @@ func (r *Router) forCallers(err error) error {
 	if errors.Is(u.cause, model.ErrUnknownOutcome) {
 		return u.cause
 	}
-	return &model.Unavailable{Err: model.ErrNoQuorum, Reason: "the owner was not reached in time", RetryAfter: time.Second}
+	return &model.Unavailable{Err: model.ErrNoQuorum, Reason: "the leader was not reached in time", RetryAfter: time.Second}
 }
 
 func isUnreached(err error) bool {

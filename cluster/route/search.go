@@ -128,7 +128,7 @@ func (r *Router) lookPause(usual time.Duration) time.Duration {
 }
 
 // errMoved is the cause of a context that ended because another node leads now.
-var errMoved = errors.New("another node owns the shard now")
+var errMoved = errors.New("another node leads the shard now")
 
 // whileOwner returns a context that ends with errMoved when this node learns that
 // another node leads. So a request does not wait until the silence of a dead node is

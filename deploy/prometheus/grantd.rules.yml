@@ -80,7 +80,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: '{{ $value }} shards have no owner: their accounts are not refreshed'
+          summary: '{{ $value }} shards have no leader: their accounts are not refreshed'
           runbook: docs/monitoring.md#quorum-is-lost
 
       - alert: GrantdNodeAway

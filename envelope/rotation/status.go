@@ -167,7 +167,7 @@ func (t *totals) counted(groups int) error {
 	if len(t.groups) == groups {
 		return nil
 	}
-	reason := "some shards have no owner now"
+	reason := "some shards have no leader now"
 	if len(t.away) > 0 {
 		reason = "nodes that own shards do not say what they hold; they may be away, or run an older version: " + strings.Join(t.away, ", ")
 	}

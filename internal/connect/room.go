@@ -50,7 +50,7 @@ func (c *Connect) checkRoom(r *record) error {
 	default:
 		return nil
 	}
-	return &model.Unavailable{Err: model.ErrOverloaded, Reason: reason + "; they go an hour after their ttl is over", RetryAfter: time.Minute}
+	return &model.Unavailable{Err: model.ErrOverloaded, Reason: reason + "; a link is removed an hour after it expires", RetryAfter: time.Minute}
 }
 
 // checkApprovalRoom refuses an approval link beyond the limits, which are as exact as those of links.

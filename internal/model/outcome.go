@@ -172,7 +172,7 @@ var (
 	// it. It is an ErrNoQuorum, because released clients expect that code, and try again later.
 	ErrEarlierVersion error = &Unavailable{Err: ErrNoQuorum, Reason: "a node runs an earlier version, which cannot do this: upgrade all nodes first"}
 	// ErrNotOwner: another node leads the account's shard.
-	ErrNotOwner = errors.New("not the owner of this shard")
+	ErrNotOwner = errors.New("not the leader of this shard")
 	// ErrOverloaded: too many requests wait already.
 	ErrOverloaded = errors.New("overloaded")
 	// ErrConflict: the record changed since it was read. Read it again and decide anew.

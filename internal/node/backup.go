@@ -134,7 +134,7 @@ func (o ownerSnapshots) Snapshot(ctx context.Context, group uint16, w io.Writer)
 func (o ownerSnapshots) snapshotOf(ctx context.Context, owner string, group uint16, w io.Writer) error {
 	switch owner {
 	case "":
-		return fmt.Errorf("%w: no node owns the group now", model.ErrNotOwner)
+		return fmt.Errorf("%w: no node leads the group now", model.ErrNotOwner)
 	case o.core.name:
 		return o.core.Snapshot(ctx, group, w)
 	}

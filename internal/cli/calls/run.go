@@ -61,7 +61,7 @@ and with 126 if it cannot be run.`,
 				return command.Usagef("--account is missing")
 			}
 			if ttl <= 0 {
-				return command.Usagef("--ttl %v is over at once", ttl)
+				return command.Usagef("--ttl %v would expire at once", ttl)
 			}
 			program := exec.Command(in.Args[0], in.Args[1:]...)
 			if program.Err != nil {

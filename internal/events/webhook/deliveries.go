@@ -131,7 +131,7 @@ func notReached(err error) error {
 	if isAnswer(err) {
 		return err
 	}
-	return &model.Unavailable{Err: model.ErrNoQuorum, Reason: "a group's owner was not reached in time", RetryAfter: time.Second}
+	return &model.Unavailable{Err: model.ErrNoQuorum, Reason: "a group's leader was not reached in time", RetryAfter: time.Second}
 }
 
 // CheckReach refuses a URL to which no message would be sent, as its host name resolves now.

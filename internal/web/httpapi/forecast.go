@@ -173,7 +173,7 @@ func (f *forecast) rotateAdminKey(overlap time.Duration) error {
 	f.leaves(wire.TracedKeys, able, "the operator keys that can replace the admin key again", "After a leak, delete those that you do not trust.")
 	if previous, ok := keys.Key(apikeys.PreviousAdminKeyID); ok {
 		if !previous.Expired(time.Now()) {
-			text := "Ends the admin key before the present one, whose overlap is not over."
+			text := "Ends the admin key before the present one, whose overlap has not expired."
 			f.effects = append(f.effects, wire.Effect{Kind: wire.TracedKeys, Ends: true, Count: 1, IDs: []string{previous.ID}, Text: text})
 		}
 		const text = "Ends %s of the admin key before the present one, valid until %s at the latest."
