@@ -967,7 +967,7 @@ export type CatalogueOverrides = {
     /** How many requests may wait for an answer at the same time. */
     concurrency?: number
   } | null)
-  /** How many valid tokens one person can have with one OAuth client before the provider revokes the oldest. grantd warns when a person's accounts reach this number. With `1`, grantd also expects each consent to invalidate the earlier tokens of the same person or shop. An account that has those tokens gets the new ones, or is checked at the provider. If it cannot be checked, it changes to `needs_reauth`, unless the consent has returned the same token. */
+  /** How many valid tokens one person can have with one OAuth client before the provider revokes the oldest. grantd warns when a person's accounts reach this number. With `1`, grantd also expects each consent to invalidate the earlier tokens of the same person or shop. An account that has those tokens gets the new ones, or is checked at the provider. If it cannot be checked, it changes to `needs_reauth`, unless the consent has returned the same token. If another account gets the same refresh token, and that token may rotate, the earlier account changes to `needs_reauth` without a check. */
   token_cap?: (number | null)
   /** The HTTP method of a revocation request. Default: `POST`. */
   revocation_method?: ("POST" | "GET" | "DELETE" | null)
@@ -3317,7 +3317,7 @@ export type Provider = {
     /** How many requests may wait for an answer at the same time. */
     concurrency?: number
   }
-  /** How many valid tokens one person can have with one OAuth client before the provider revokes the oldest. grantd warns when a person's accounts reach this number. With `1`, grantd also expects each consent to invalidate the earlier tokens of the same person or shop. An account that has those tokens gets the new ones, or is checked at the provider. If it cannot be checked, it changes to `needs_reauth`, unless the consent has returned the same token. */
+  /** How many valid tokens one person can have with one OAuth client before the provider revokes the oldest. grantd warns when a person's accounts reach this number. With `1`, grantd also expects each consent to invalidate the earlier tokens of the same person or shop. An account that has those tokens gets the new ones, or is checked at the provider. If it cannot be checked, it changes to `needs_reauth`, unless the consent has returned the same token. If another account gets the same refresh token, and that token may rotate, the earlier account changes to `needs_reauth` without a check. */
   token_cap?: number
   /** The provider's page on which a person can remove an app's access, or a page that explains how to do that. */
   grants_page_url?: string
