@@ -15,8 +15,8 @@ const correctionsFile = "testdata/differences.txt"
 type correction struct {
 	reason, changelog, example string
 	script                     *regexp.Regexp
-	lines                      []*regexp.Regexp
-	diverges                   bool
+	// Each of lines must match a difference, and each of optional may.
+	lines, optional []*regexp.Regexp
 }
 
 func readCorrections(t *testing.T) []*correction {
@@ -42,15 +42,17 @@ func parseCorrections(t *testing.T, text string) (all []*correction) {
 		case "script:":
 			c.script = regexp.MustCompile(value)
 		case "line:":
-			c.lines = append(c.lines, regexp.MustCompile("^(?:"+value+")$"))
-		case "diverges":
-			c.diverges = true
+			c.lines = append(c.lines, wholeLine(value))
+		case "also:":
+			c.optional = append(c.optional, wholeLine(value))
 		default:
 			t.Fatalf("%s has the unknown field %q", correctionsFile, field)
 		}
 	}
 	return all
 }
+
+func wholeLine(pattern string) *regexp.Regexp { return regexp.MustCompile("^(?:" + pattern + ")$") }
 
 // explain returns the differences of a script's last step that no correction covers, and the corrections that apply.
 func explain(corrections []*correction, script string, lines []string) (unexplained []string, met []*correction) {
@@ -61,7 +63,7 @@ func explain(corrections []*correction, script string, lines []string) (unexplai
 			continue
 		}
 		met = append(met, c)
-		for _, covered := range c.lines {
+		for _, covered := range slices.Concat(c.lines, c.optional) {
 			unexplained = slices.DeleteFunc(unexplained, covered.MatchString)
 		}
 	}
@@ -69,11 +71,13 @@ func explain(corrections []*correction, script string, lines []string) (unexplai
 }
 
 func TestACorrectionCoversOnlyWhatItNames(t *testing.T) {
-	corrections := parseCorrections(t, "# a reason\nscript: ^shops\nline: a\nline: b")
+	corrections := parseCorrections(t, "# a reason\nscript: ^shops\nline: a\nline: b\nalso: d")
 	for _, c := range []struct{ script, lines, want string }{
 		{"shops", "a b", ""},
 		{"shops", "a b bc", "bc"},
 		{"shops", "a c", "a c"},
+		{"shops", "a b d", ""},
+		{"shops", "a d", "a d"},
 		{"one-token", "a b", "a b"},
 	} {
 		if got, _ := explain(corrections, c.script, strings.Fields(c.lines)); strings.Join(got, " ") != c.want {

@@ -51,6 +51,18 @@ func releasedScriptOf(seed uint64) script {
 			s.steps = append(s.steps, scriptStep{kind: callNames[r.IntN(len(callNames))], account: account})
 		}
 	}
+	return withEdit(r, s)
+}
+
+// drawnEdits leave the OAuth client alone, because its refusal starts an incident, which ends a comparison.
+var drawnEdits = strings.Fields("nothing name scopes transfers invalid no-revocation no-userinfo holder-id own-params unknown-reach")
+
+// withEdit adds an edit of the integration to every other script.
+func withEdit(r *rand.Rand, s script) script {
+	if r.IntN(2) == 0 {
+		edit := scriptStep{kind: "edit-integration", traits: "change=" + drawnEdits[r.IntN(len(drawnEdits))]}
+		s.steps = slices.Insert(s.steps, 1+r.IntN(len(s.steps)), edit)
+	}
 	return s
 }
 
@@ -60,7 +72,7 @@ func releasedWayOutOf(seed uint64) script {
 	s.hasTinyCaches = false
 	s.variants = slices.DeleteFunc(s.variants, func(variant string) bool { return strings.HasSuffix(variant, "-invalid") })
 	s.steps = slices.DeleteFunc(s.steps, isKind("revocations-fail", "identity-fails"))
-	return s
+	return withEdit(rand.New(rand.NewPCG(seed, 3)), s)
 }
 
 func drawTraits(r *rand.Rand, s script, kind string) string {

@@ -3,11 +3,8 @@ package behaviour
 import (
 	"bytes"
 	"cmp"
-	"encoding/json"
-	"errors"
 	"io"
 	"net/http"
-	"net/url"
 	"slices"
 	"strings"
 	"testing"
@@ -57,6 +54,10 @@ func record(t *testing.T, program string, s script) (steps []transcript.Step) {
 				r.Sleep(settleTime)
 			}
 			r.noteAccounts()
+			r.noteGrants()
+			r.noteJobs()
+			r.noteIntegration()
+			r.step.Add("confirmations received", len(p.confirmations))
 			if s.mode == keyForms && time.Since(began) >= earliestKeyCheck {
 				return
 			}
@@ -100,7 +101,7 @@ func (r *recorder) RoundTrip(req *http.Request) (*http.Response, error) {
 		if to.Path == "/authorize" {
 			r.step.Add(transcript.Provider+"GET "+to.Host+to.Path, r.form(to.Query()))
 		} else {
-			got["query"] = r.form(to.Query())
+			got["to_query"] = r.form(to.Query())
 		}
 	}
 	name := "answer " + req.Method + " " + r.text(req.URL.Path)
@@ -138,41 +139,4 @@ func (r *recorder) serveProvider(w http.ResponseWriter, req *http.Request) {
 		delete(r.step, name)
 	}
 	r.step.Add(name, map[string]any{"header": r.form(req.Header), "query": r.form(req.URL.Query()), "form": r.form(req.PostForm), "body": r.decode(body)})
-}
-
-// noteAccounts notes each account, and what the provider knows about its token.
-func (r *recorder) noteAccounts() {
-	for _, name := range accountNames {
-		status, body := r.p.send(r.Remote, "GET /v1/accounts/"+name)
-		if status == http.StatusNotFound {
-			continue
-		}
-		r.step.Add("account "+name, r.decode(body))
-		status, body = r.p.send(r.Remote, "GET /v1/accounts/"+name+"/token")
-		token := strictToken.FindString(string(body))
-		switch invalidated := r.p.market.GrantOf(token).Invalidated; {
-		case status != http.StatusOK:
-			r.step.Add("token "+name, status)
-		case invalidated != "":
-			r.step.Add("token "+name, r.text(token)+" invalid by "+string(invalidated))
-		default:
-			r.step.Add("token "+name, r.text(token))
-		}
-	}
-}
-
-// noteEvents notes the new events, and returns their types. Those of different accounts have no order.
-func (r *recorder) noteEvents() (types []string) {
-	status, body := r.p.send(r.Remote, "GET /v1/events?limit=1000&wait=0s&after="+url.QueryEscape(r.cursor))
-	var list wire.EventList
-	var raw struct{ Events []json.RawMessage }
-	if err := errors.Join(json.Unmarshal(body, &list), json.Unmarshal(body, &raw)); err != nil || status != http.StatusOK {
-		r.p.t.Fatalf("the events: status %d, %s, %v", status, body, err)
-	}
-	for i, e := range list.Events {
-		types = append(types, e.Type)
-		r.step.Add(transcript.Event+e.Type+" "+e.Data.Account, r.decode(raw.Events[i]))
-	}
-	r.cursor = list.Next
-	return types
 }

@@ -2,11 +2,11 @@ package behaviour
 
 import (
 	"cmp"
+	"flag"
 	"fmt"
 	"net/http"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"testing/synctest"
 
@@ -41,6 +41,21 @@ var comparedScripts = map[string]string{
 	"a reconnect overtakes a revocation": "independent; link ada acme/a; revocations-fail for=4m; disconnect acme/a; link ada acme/a; wait for=30m",
 	"a reconnect has the forced grant":   "one-grant; link ada acme/a; revocations-fail for=4m; disconnect acme/a revoke=always; link ada acme/a; wait for=30m",
 	"a reconnect has the forced tokens":  "independent; link ada acme/a; revocations-fail for=4m; disconnect acme/a revoke=always; link ada acme/a same-tokens; wait for=30m",
+
+	"a report is read again":      "independent; link ada acme/a; link bob globex/a; revoke-all; link ada acme/a; delete globex/a",
+	"a user and a tenant leave":   "independent way-out; link ada acme/b user=u; link bob acme/a; delete-user acme/b user=u; delete acme/a",
+	"an integration is edited":    "independent; link ada acme/a" + edits("nothing name invalid scopes own-params") + "; link ada acme/a; refresh acme/a",
+	"transfers become forbidden":  "latest-only; link ada acme/a" + edits("transfers") + "; link ada globex/a",
+	"revocations are turned off":  "independent; link ada acme/a" + edits("no-revocation") + "; revoke-all",
+	"a client secret is replaced": "independent; link ada acme/a; link bob acme/b" + edits("secret") + "; disconnect acme/b" + edits("right-secret") + "; refresh acme/a",
+	"the client is replaced":      "independent; link ada acme/a" + edits("client") + "; token acme/a; disconnect acme/a",
+}
+
+func edits(changes string) (steps string) {
+	for change := range strings.FieldsSeq(changes) {
+		steps += "; edit-integration change=" + change
+	}
+	return steps
 }
 
 // allCalls returns a step for each call. The account is handed back last, because grantd does not refresh it afterwards.
@@ -57,13 +72,25 @@ func TestComparedWithThePreviousRelease(t *testing.T) {
 	nodetest.Long(t)
 	releases := history.Releases()
 	c := newComparison(t, lockstep.Release(t, repository, releases[len(releases)-1]), readCorrections(t))
+	if *givenScripts != "" {
+		for text := range strings.Lines(*givenScripts) {
+			c.check(t, parseScript(t, text))
+		}
+		return
+	}
+	if !strings.Contains(flag.Lookup("test.run").Value.String(), "/") { // A selection of scripts may cover little.
+		t.Cleanup(func() {
+			for _, gap := range c.coverage.gaps() {
+				t.Error(gap)
+			}
+		})
+	}
 	for _, listed := range c.corrections {
 		t.Run("listed/"+listed.reason, func(t *testing.T) {
 			t.Parallel()
-			failure, used := c.play(t, parseScript(t, listed.example))
-			if failure != "" {
-				t.Error(failure)
-			} else if !slices.Contains(used, listed) {
+			if v := c.play(t, parseScript(t, listed.example)); v.failure != "" {
+				t.Error(v.failure)
+			} else if !slices.Contains(v.used, listed) {
 				t.Errorf("the example no longer shows this difference; remove the entry from %s", correctionsFile)
 			}
 		})
@@ -71,8 +98,11 @@ func TestComparedWithThePreviousRelease(t *testing.T) {
 	for name, text := range comparedScripts {
 		t.Run("written/"+name, func(t *testing.T) {
 			t.Parallel()
-			if failure, _ := c.play(t, parseScript(t, text)); failure != "" {
-				t.Error(failure)
+			s := parseScript(t, text)
+			if v := c.play(t, s); v.failure != "" {
+				t.Error(v.failure)
+			} else if v.compared < len(s.steps) {
+				t.Errorf("only %d of %d steps were compared, because of %s", v.compared, len(s.steps), v.endedBy)
 			}
 		})
 	}
@@ -90,7 +120,7 @@ type comparison struct {
 	earlier, checkout string
 	document          *transcript.Document
 	corrections       []*correction
-	played, compared  atomic.Int64 // steps
+	coverage          coverage
 }
 
 func newComparison(t *testing.T, earlier string, corrections []*correction) *comparison {
@@ -102,7 +132,7 @@ func newComparison(t *testing.T, earlier string, corrections []*correction) *com
 		c.document, err = transcript.ReadDocument(text)
 		p.must(err)
 	})
-	t.Cleanup(func() { t.Logf("compared %d of %d steps", c.compared.Load(), c.played.Load()) })
+	t.Cleanup(func() { t.Log(c.coverage.summary()) })
 	return c
 }
 
@@ -115,41 +145,18 @@ func (c *comparison) playDrawn(t *testing.T, prefix string, draw func(seed uint6
 	for seed := *firstSeed; seed < *firstSeed+count; seed++ {
 		t.Run(fmt.Sprint(prefix, seed), func(t *testing.T) {
 			t.Parallel()
-			checkAndShrink(t, draw(seed), func(s script) string {
-				failure, _ := c.play(t, s)
-				return failure
-			})
+			c.check(t, draw(seed))
 		})
 	}
 }
 
-// play returns the first step's differences that no correction explains, or "", and the corrections that it has met.
-func (c *comparison) play(t *testing.T, s script) (failure string, used []*correction) {
-	earlier, later := record(t, c.earlier, s), record(t, c.checkout, s)
-	c.played.Add(int64(len(s.steps)))
-	for i, step := range s.steps[:min(len(earlier), len(later))] {
-		if hasIncident(earlier[i]) && hasIncident(later[i]) { // grantd draws the accounts that it tries again.
-			break
-		}
-		soFar := s
-		soFar.steps = s.steps[:i+1]
-		lines := c.document.Differences(earlier[i], later[i])
-		unexplained, met := explain(c.corrections, soFar.String(), lines)
-		used = append(used, met...)
-		if slices.ContainsFunc(met, func(listed *correction) bool { return listed.diverges }) {
-			break
-		}
-		if len(unexplained) > 0 {
-			return fmt.Sprintf("step %d (%s) differs, earlier => checkout:\n%s", i, step, strings.Join(unexplained, "\n")), used
-		}
-		c.compared.Add(1)
-	}
-	return "", used
+func (c *comparison) check(t *testing.T, s script) {
+	checkAndShrink(t, s, func(s script) string { return c.play(t, s).failure })
 }
 
-func hasIncident(step transcript.Step) bool {
-	return slices.ContainsFunc(accountNames, func(name string) bool {
-		account, _ := step["account "+name].(map[string]any)
-		return account["incident"] != nil
-	})
+// play compares the versions on a script.
+func (c *comparison) play(t *testing.T, s script) verdict {
+	v := compareSteps(c.document, c.corrections, s, record(t, c.earlier, s), record(t, c.checkout, s))
+	c.coverage.add(s, v)
+	return v
 }

@@ -4,7 +4,7 @@
 // The model:
 //
 //   - script_test.go has the language, generate*_test.go draw scripts, and shrink_test.go shortens those that fail.
-//   - player_test.go plays them, with the steps in steps_test.go, jobs_test.go, calls_test.go and browser_test.go.
+//   - player_test.go plays them, with the steps in steps_test.go, jobs_test.go, calls_test.go, edits_test.go and browser_test.go.
 //   - provider_test.go has the kinds of providers, and faults_test.go the faults inside a node.
 //
 // The tests:

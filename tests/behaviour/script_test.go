@@ -109,6 +109,7 @@ var traitNames = []string{
 	"browser", // Another person's browser opens the app.
 	"framed",  // The app opens in a frame, which the person leaves after this time.
 	"fault",   // See [faults].
+	"change",  // See [integrationEdits].
 	"with",    // How revocations fail; see [stricttest.Failure].
 	"for",     // The length of a wait, a failure or a delay.
 }
@@ -116,6 +117,7 @@ var traitNames = []string{
 // unjudgedSteps are the kinds of steps whose effect the judge does not know.
 var unjudgedSteps = append([]string{
 	"cancel", "choose", "edit", "delete-user", "delete-installs", "rotate-keys", "report-uninstall", "revocations-fail",
+	"edit-integration",
 }, callNames...)
 
 func (s script) is(variant string) bool { return slices.Contains(s.variants, variant) }

@@ -356,6 +356,8 @@ func (p *player) doUnjudged(i int, s scriptStep) {
 		}
 		_, err := api.ChangeAccount(ctx, s.account, patch)
 		p.must(err)
+	case "edit-integration":
+		p.editIntegration(i, s)
 	case "delete-user":
 		p.deleteUser(i, s)
 	case "revocations-fail":

@@ -18,7 +18,7 @@ var (
 	seedCount    = flag.Uint64("seeds", 0, "how many random scripts a test plays; 0: its default")
 	firstSeed    = flag.Uint64("first", quickSeeds+1, "the seed of the first random script")
 	nodeCount    = flag.Int("nodes", 1, "the number of nodes that play a judged script, 1 or 3")
-	givenScripts = flag.String("script", "", "the scripts for TestGivenScripts, one on each line")
+	givenScripts = flag.String("script", "", "the scripts for TestGivenScripts or the comparison, one on each line")
 )
 
 // quickSeeds are enough to reach each mode of the provider.

@@ -38,6 +38,8 @@ type Document struct {
 	text string
 	// objects are the properties of each schema.
 	objects []map[string]any
+	// isMap has the names of the fields whose keys are data, such as counts by outcome. A further key is no addition.
+	isMap map[string]bool
 }
 
 // ReadDocument reads an OpenAPI document.
@@ -46,7 +48,7 @@ func ReadDocument(text []byte) (*Document, error) {
 	if err := json.Unmarshal(text, &root); err != nil {
 		return nil, err
 	}
-	d := &Document{text: string(text)}
+	d := &Document{text: string(text), isMap: map[string]bool{}}
 	d.collect(root)
 	if len(d.objects) == 0 {
 		return nil, errors.New("the OpenAPI document has no schemas")
@@ -63,8 +65,18 @@ func (d *Document) collect(value any) {
 	case map[string]any:
 		if properties, ok := value["properties"].(map[string]any); ok {
 			d.objects = append(d.objects, properties)
+			d.collectMaps(properties)
 		}
 		d.collect(slices.Collect(maps.Values(value)))
+	}
+}
+
+func (d *Document) collectMaps(properties map[string]any) {
+	for name, property := range properties {
+		schema, _ := property.(map[string]any)
+		if _, hasValues := schema["additionalProperties"].(map[string]any); hasValues && schema["properties"] == nil {
+			d.isMap[name] = true
+		}
 	}
 }
 
@@ -96,18 +108,32 @@ func (d *Document) compare(path string, earlier, later any) (lines []string) {
 	if reflect.DeepEqual(earlier, later) {
 		return nil
 	}
+	isMap := d.isMap[path[strings.LastIndex(path, " ")+1:]]
+	if isMap {
+		earlier, later = emptyIfAbsent(earlier, later), emptyIfAbsent(later, earlier)
+	}
 	was, is, haveSameShape := partsOf(earlier, later)
 	if !haveSameShape {
+		earlier, later = withoutCommonEnds(earlier, later)
 		return []string{fmt.Sprintf("%s: %s => %s", path, format(earlier), format(later))}
 	}
+	mayGrow := !strings.HasPrefix(path, Provider) && !isMap
 	for _, field := range keysOf(was, is) {
 		_, existed := was[field]
-		isAddition := !existed && !strings.HasPrefix(path, Provider) && !d.knowsField(was, field)
+		isAddition := !existed && mayGrow && !d.knowsField(was, field)
 		if !isAddition {
 			lines = append(lines, d.compare(path+" "+field, lookUp(was, field), lookUp(is, field))...)
 		}
 	}
 	return lines
+}
+
+// emptyIfAbsent replaces a missing map with an empty one, so that each key of the other gets its own line.
+func emptyIfAbsent(value, other any) any {
+	if entries, _ := other.(map[string]any); value == (absent{}) && len(entries) > 0 {
+		return map[string]any{}
+	}
+	return value
 }
 
 // partsOf returns the fields of two objects, or the elements of two lists of one length by their index.
@@ -121,6 +147,22 @@ func partsOf(earlier, later any) (was, is map[string]any, ok bool) {
 		return byIndex(earlier), byIndex(list), isList && len(list) == len(earlier)
 	}
 	return nil, nil, false
+}
+
+// withoutCommonEnds removes the equal elements at both ends of two lists, so that a line shows only what differs.
+func withoutCommonEnds(earlier, later any) (any, any) {
+	was, wasList := earlier.([]any)
+	is, isList := later.([]any)
+	if !wasList || !isList {
+		return earlier, later
+	}
+	for min(len(was), len(is)) > 0 && reflect.DeepEqual(was[0], is[0]) {
+		was, is = was[1:], is[1:]
+	}
+	for min(len(was), len(is)) > 0 && reflect.DeepEqual(was[len(was)-1], is[len(is)-1]) {
+		was, is = was[:len(was)-1], is[:len(is)-1]
+	}
+	return was, is
 }
 
 func byIndex(list []any) map[string]any {

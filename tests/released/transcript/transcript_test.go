@@ -8,7 +8,8 @@ import (
 )
 
 func TestOnlyAdditionsPass(t *testing.T) {
-	document, err := ReadDocument([]byte(`{"events":["created"],"schemas":[{"properties":{"id":{},"unusable":{}}},{"properties":{"url":{}}}]}`))
+	document, err := ReadDocument([]byte(`{"events":["created"],"schemas":[{"properties":{"id":{},"unusable":{}}},
+		{"properties":{"url":{},"totals":{"additionalProperties":{"type":"integer"}}}}]}`))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -22,7 +23,11 @@ func TestOnlyAdditionsPass(t *testing.T) {
 		"an event is missing":       {`{"event moved acme/a":{}}`, `{}`, "event moved acme/a: {} => absent"},
 		"a null is missing":         {`{"a":{"id":null}}`, `{"a":{}}`, "a id: null => absent"},
 		"another type":              {`{"a":{"id":1}}`, `{"a":{"id":"1"}}`, `a id: 1 => "1"`},
-		"a longer list":             {`{"a":[1]}`, `{"a":[1,2]}`, "a: [1] => [1,2]"},
+		"a longer list":             {`{"a":[1,3]}`, `{"a":[1,2,3]}`, "a: [] => [2]"},
+		"a longer, changed list":    {`{"a":[1,3]}`, `{"a":[1,2,4]}`, "a: [3] => [2,4]"},
+		"a map is missing":          {`{"a":{"totals":{"kept":1}}}`, `{"a":{}}`, "a totals kept: 1 => absent"},
+		"an empty map is missing":   {`{"a":{"totals":{}}}`, `{"a":{}}`, "a totals: {} => absent"},
+		"a further key of a map":    {`{"a":{"totals":{}}}`, `{"a":{"totals":{"kept":1}}}`, "a totals kept: absent => 1"},
 		"null for an empty list":    {`{"a":[]}`, `{"a":null}`, "a: [] => null"},
 		"a further request":         {`{}`, `{"provider /revoke":{}}`, "provider /revoke: absent => {}"},
 		"a further parameter":       {`{"provider /auth":{}}`, `{"provider /auth":{"prompt":"consent"}}`, `provider /auth prompt: absent => "consent"`},
