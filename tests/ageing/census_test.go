@@ -86,6 +86,7 @@ var notCounted = []string{
 	"tests/", "bench/", "internal/node/nodetest", // the test and its provider
 	"storage/storagetest", "github.com/cockroachdb/pebble", // the simulated disk, and caches of fixed sizes
 	"github.com/orcaman/concurrent-map", // the fixed table of actors, whose parts are allocated at their first use
+	"runtime.(*timers)", "runtime.acquireSudog", // room for timers and waiting goroutines, which the runtime reuses
 }
 
 // allocator returns the innermost function of grantd on a stack, or else the outermost one. It returns "" for

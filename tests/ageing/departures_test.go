@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/node/nodetest"
+	"github.com/grantd/grantd/internal/time/retry"
 )
 
 // boundedOtherwise are the functions whose memory outlasts a deletion, but has a bound.
@@ -49,6 +50,28 @@ func TestDeletedTenantsLeaveNoMemory(t *testing.T) {
 			if each := (bytes - heaps[0][function]) / (atOnce * rounds); each > 100 && !slices.ContainsFunc(boundedOtherwise, isIn) {
 				t.Errorf("%s keeps %d bytes for each deleted tenant (%d -> %d)", function, each, heaps[0][function], bytes)
 			}
+		}
+	})
+}
+
+// The runtime keeps the room that many timers and waiting goroutines have needed. Whichever function waits at the
+// busiest moment allocates it, and must not be blamed for a leak.
+func TestFunctionsAreBlamedOnlyWhileTheyWait(t *testing.T) {
+	defer func(rate int) { runtime.MemProfileRate = rate }(runtime.MemProfileRate)
+	synctest.Test(t, func(t *testing.T) {
+		const function, sleepers = "internal/time/retry.Sleep", 500
+		runtime.MemProfileRate = 1
+		before := heapOfNode()[function]
+		for range sleepers {
+			go retry.Sleep(t.Context(), time.Minute)
+		}
+		synctest.Wait()
+		if kept := heapOfNode()[function] - before; kept < 100*sleepers {
+			t.Errorf("%d timers count as only %d bytes", sleepers, kept)
+		}
+		time.Sleep(time.Hour)
+		if kept := heapOfNode()[function] - before; kept > 1000 {
+			t.Errorf("%d bytes are counted after all timers have fired", kept)
 		}
 	})
 }
