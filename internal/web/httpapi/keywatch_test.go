@@ -54,6 +54,22 @@ func TestAKeyThatIsDeletedDuringTheWaitGetsNoToken(t *testing.T) {
 	}
 }
 
+func TestAFailedProxiedCallBlamesTheKeyOnlyIfThatWasDeleted(t *testing.T) {
+	w := newUsersWorld(t).World
+	w.Seed("acme", "shared", "mail")
+	for _, r := range w.Records {
+		r.State = model.StateNeedsReauth
+	}
+	key := keyFrom(t, w, "PUT", "/v1/keys/leaked", apitest.AdminKey, tenantsKey)
+	if rec := w.Call("GET", "/v1/proxy/acme/shared/me", key, ""); rec.Code != http.StatusConflict {
+		t.Errorf("with a valid key: %d %s", rec.Code, rec.Body)
+	}
+	deleteKeyDuringWait(t, w, "leaked")
+	if rec := w.Call("GET", "/v1/proxy/acme/shared/me", key, ""); rec.Code != http.StatusUnauthorized {
+		t.Errorf("with a deleted key: %d %s", rec.Code, rec.Body)
+	}
+}
+
 func TestAKeyThatIsDeletedDuringTheWaitCallsNoTool(t *testing.T) {
 	w := newUsersWorld(t).World
 	w.Seed("acme", "shared", "mail")

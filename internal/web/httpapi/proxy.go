@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"cmp"
 	"io"
 	"net/http"
 	"strings"
@@ -38,7 +39,10 @@ func (a *api) forward(req *request) error {
 		if err == nil && req.status == 0 {
 			req.status = http.StatusSwitchingProtocols // the connection was taken over
 		}
-		return err
+		if err != nil { // The end of the key cancels the call, which looks like a failure of the cluster or the API.
+			return cmp.Or(req.recheckKey(), err)
+		}
+		return nil
 	}
 	if isMCP(r) {
 		return a.Gateway.ServeAccount(w, r, mcpCaller{req}, call, pass)
