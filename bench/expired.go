@@ -83,7 +83,10 @@ func (m *nodeManager) addResting(ctx context.Context, grants []worker.Grant) err
 	if err := m.start(ctx); err != nil {
 		return err
 	}
-	return m.awaitBalance(ctx)
+	if err := m.awaitBalance(ctx); err != nil {
+		return err
+	}
+	return m.awaitPreload(ctx)
 }
 
 // addTemplate imports and refreshes the account that package fill copies. It returns the id of its grant.
