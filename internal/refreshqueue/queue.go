@@ -25,9 +25,6 @@ type Queue struct {
 	all      share
 	reserved int            // turns that are under way in the reserve
 	groups   map[any]*group // waiting and active ones, by their key
-	// reducedLimit replaces limit until reducedUntil; see [Queue.reduceLimit].
-	reducedLimit int
-	reducedUntil time.Time
 }
 
 // group is the callers that share a turn.
@@ -165,11 +162,9 @@ func (q *Queue) regular() int { return q.all.active - q.reserved }
 
 // beginTurns begins the turns that are possible after a caller of an integration has come or gone.
 func (q *Queue) beginTurns(integration *share) {
-	limit := q.limit
-	if time.Now().Before(q.reducedUntil) {
-		limit = q.reducedLimit
+	for q.regular() < q.limit && q.Len() > 0 {
+		q.beginTurn(q.all.next().next())
 	}
-	q.beginTurnsUpTo(limit)
 	if q.Len() > 0 {
 		q.beginReservedTurns(q.all.next())
 		q.beginReservedTurns(integration)
@@ -192,17 +187,11 @@ func (q *Queue) beginReservedTurns(integration *share) {
 	}
 }
 
-// beginExtraTurns begins up to n turns, regardless of the limit.
-func (q *Queue) beginExtraTurns(n int) {
+// setLimit changes the limit for the turns that begin from now on.
+func (q *Queue) setLimit(limit int) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	q.beginTurnsUpTo(q.regular() + n)
-}
-
-func (q *Queue) beginTurnsUpTo(limit int) {
-	for q.regular() < limit && q.Len() > 0 {
-		q.beginTurn(q.all.next().next())
-	}
+	q.limit = limit
 }
 
 // beginTurn gives a turn to a tenant's oldest group, and returns that group. If the turn comes too late, it refuses
@@ -226,9 +215,7 @@ func (q *Queue) endTurn(g *group, err error) {
 	}
 	integration := g.tenant.parent
 	q.finish(g, err)
-	if IsRefusal(err) {
-		q.reduceLimit()
-	} else {
+	if !IsRefusal(err) {
 		integration.speed.served++
 	}
 	q.review(integration)

@@ -199,7 +199,7 @@ func TestCallersWhoHangUpNeitherLeakNorAddTurns(t *testing.T) {
 	}
 }
 
-func TestExcessCallersAreRefusedBeforeTheyReachTheLeader(t *testing.T) {
+func TestALeaderThatRefusesAFollowersCallersStillServesAllThatItCan(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const seconds, rate, window = 60, 5 * capacity, 1500
 		var follower, leader refreshqueue.Queue
@@ -227,7 +227,7 @@ func TestExcessCallersAreRefusedBeforeTheyReachTheLeader(t *testing.T) {
 			time.Sleep(time.Second / rate)
 		}
 		callers.Wait()
-		if served.Load() < seconds*capacity || refusedByLeader.Load() > refusedAtEntry.Load()/2 {
+		if served.Load() < seconds*capacity || refusedByLeader.Load() == 0 {
 			t.Errorf("%d served, %d refused where they entered and %d by the leader", served.Load(), refusedAtEntry.Load(), refusedByLeader.Load())
 		}
 	})

@@ -32,8 +32,6 @@ const (
 	// maxWait bounds the expected wait. It is less than a new caller could afford, so that one who has waited briefly
 	// at another node has the same chance.
 	maxWait = 8500 * time.Millisecond
-	// minReducedLimit is how many turns go on while the leader refuses, so that some of each node's callers are served.
-	minReducedLimit = 32
 )
 
 // usefulUntil returns by when a caller who arrives now needs its turn.
@@ -68,13 +66,6 @@ func (s *speed) sample(now time.Time, active int) (perTurn time.Duration, ok boo
 	s.served *= float64(speedWindow) / float64(s.measured)
 	s.measured = speedWindow
 	return time.Duration(float64(speedWindow) / max(s.served, 1)), true
-}
-
-// reduceLimit follows a turn that the leader's queue has refused. Its place is not given to the next caller, who
-// would only be forwarded and refused too. So the excess callers queue here, and are refused where they have entered.
-func (q *Queue) reduceLimit() {
-	q.reducedLimit = max(q.regular(), min(q.limit, minReducedLimit))
-	q.reducedUntil = time.Now().Add(speedWindow)
 }
 
 // review refuses the groups of an integration whose turn will come too late.

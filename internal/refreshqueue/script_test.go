@@ -184,3 +184,16 @@ func TestThreeTimesWhatTheProcessorsCanDo(t *testing.T) {
 		})
 	}
 }
+
+// The node can serve about 5,250 of the callers. At a slow provider, the lowest limit leaves its processor idle, and
+// letting everybody in delays valid tokens.
+func TestTheGateFindsItsLimitForEachProvider(t *testing.T) {
+	const s = time.Second
+	for provider, mayFail := range map[time.Duration]int{20 * time.Millisecond: 900, 300 * time.Millisecond: 2100, s: 4200} {
+		inVirtualTime(t, provider.String(), func(t *testing.T) {
+			play(t, saturatedNode(s/1400, 6),
+				stream{integration: "job", callers: 6000, over: 20 * s, provider: provider, mayFail: mayFail},
+				stream{integration: "valid", callers: 100, from: 3 * s, over: 15 * s, longest: s / 10})
+		})
+	}
+}

@@ -1,0 +1,68 @@
+package refreshqueue
+
+import (
+	"math"
+	"sync"
+	"time"
+)
+
+const (
+	// turnsPerProcessor keep the processors busy while some refreshes wait for disks and providers. DESIGN.md says why
+	// there are never fewer.
+	turnsPerProcessor = 40
+	// sampleInterval is how often the wait for a processor is measured, which costs processor time too.
+	sampleInterval = 10 * time.Millisecond
+	// The processors count as saturated for saturationMemory after a caller has waited saturationDelay for one.
+	saturationDelay  = 10 * time.Millisecond
+	saturationMemory = time.Second
+	// doublingTime is how fast the limit rises. Letting all callers in at once would cause the next saturation.
+	doublingTime = 300 * time.Millisecond
+	// shrinkFactor is what one long wait leaves of the limit.
+	shrinkFactor = 0.8
+)
+
+// gateLimit looks for the highest number of turns at which nearly all waits for a processor are short. The slower the
+// providers are, the higher that number is.
+type gateLimit struct {
+	lowest         int
+	processorDelay func() time.Duration
+
+	mu          sync.Mutex
+	turns       float64
+	sampledAt   time.Time
+	saturatedAt time.Time
+}
+
+// measure returns the current limit, and whether the processors were saturated lately.
+func (l *gateLimit) measure(callersQueue bool) (turns int, isSaturated bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if elapsed := time.Since(l.sampledAt); elapsed >= sampleInterval {
+		l.sampledAt = time.Now()
+		l.mu.Unlock()
+		delay := l.processorDelay()
+		l.mu.Lock()
+		l.adjust(delay, elapsed, callersQueue)
+	}
+	return int(l.turns), l.isSaturated()
+}
+
+func (l *gateLimit) isSaturated() bool { return time.Since(l.saturatedAt) < saturationMemory }
+
+func (l *gateLimit) adjust(delay, sinceLastSample time.Duration, callersQueue bool) {
+	switch {
+	case delay > saturationDelay:
+		l.saturatedAt = time.Now()
+		l.turns = max(l.turns*shrinkFactor, float64(l.lowest))
+	case callersQueue && l.isSaturated(): // A gap between samples may have been a stall.
+		l.grow(sampleInterval)
+	case callersQueue:
+		l.grow(min(sinceLastSample, saturationMemory))
+	case !l.isSaturated(): // The next saturation may have other providers.
+		l.turns = float64(l.lowest)
+	}
+}
+
+func (l *gateLimit) grow(calmFor time.Duration) {
+	l.turns = min(l.turns*math.Exp2(calmFor.Seconds()/doublingTime.Seconds()), maxGateCallers)
+}
