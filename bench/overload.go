@@ -25,6 +25,8 @@ const (
 	capacityCallers = 256
 	// slowCapacityCallers do that with a slow provider. They are more than three nodes send to one integration at once.
 	slowCapacityCallers = 1024
+	// capacityRounds is how many answers of a slow provider the measurement waits for, one after the other.
+	capacityRounds = 4
 	// expectedCapacity sizes the supply of accounts for that. A faster strategy is measured for a shorter time.
 	expectedCapacity = 2000
 )
@@ -134,7 +136,7 @@ func (o *overloadRun) run(ctx context.Context) (_ *waits, err error) {
 	if err != nil {
 		return nil, err
 	}
-	record := &overloadRecord{capacity: capacity, phases: phases}
+	record := &overloadRecord{capacity: capacity, phases: phases, providerDelay: o.overloadConfig.ProviderDelay}
 	for _, p := range record.phases {
 		record.expired = append(record.expired, evenCalls(p.span, p.load*capacity)...)
 	}
@@ -175,7 +177,7 @@ func supplyFor(length time.Duration) int { return int(expectedCapacity * length.
 
 // measureCapacity returns how many refreshes a second the strategy completes beside the callers with valid tokens.
 func (o *overloadRun) measureCapacity(ctx context.Context) (float64, error) {
-	length := o.phase / 3
+	length := max(o.phase/3, capacityRounds*o.overloadConfig.ProviderDelay)
 	if err := o.prepare(ctx, supplyFor(length)); err != nil {
 		return 0, err
 	}

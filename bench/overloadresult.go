@@ -61,6 +61,7 @@ type Calls struct {
 // overloadRecord has the observations of a run.
 type overloadRecord struct {
 	capacity       float64
+	providerDelay  time.Duration // of the option; 0: the usual one
 	phases         []phasePlan
 	expired, valid []call
 	second         []call
@@ -84,7 +85,7 @@ func (r *overloadRecord) summary() *Overload {
 		o.Timeline = append(o.Timeline, r.interval(span{at, at + time.Second}))
 	}
 	for _, c := range slices.Concat(r.expired, r.valid) {
-		degraded := c.outcome != callServed || c.waited > promptly
+		degraded := c.outcome != callServed || c.waited > promptly+r.providerDelay
 		switch {
 		case c.at < recovery.from:
 			finished := max(c.finishedAt(), r.refreshed[c.account])
