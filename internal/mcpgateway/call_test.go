@@ -90,8 +90,12 @@ func TestCallThatMayHaveBeenCarriedOutIsNotRepeated(t *testing.T) {
 			inWorld(t, func(t *testing.T, w *world) {
 				c, s := connected(w, true, &server{sessions: true})
 				s.onCall(answer)
-				if res := c.call("files__read", nil); !res.failed() || len(s.got(methodCallTool)) != 1 {
+				res := c.call("files__read", nil)
+				if !res.failed() || len(s.got(methodCallTool)) != 1 {
 					t.Errorf("%d calls, and the answer %s", len(s.got(methodCallTool)), res.http.Body)
+				}
+				if res.problem().RetryAfter != 30 {
+					t.Errorf("the agent is not told when to try again: %s", res.http.Body)
 				}
 			})
 		})

@@ -66,6 +66,10 @@ func (x *exchange) failedCall(ctx context.Context, c *connection, err error, o o
 	switch p.Code {
 	case problemInsufficientScope:
 		p.Advice, p.Link = x.adviseOnScopes(ctx, c, p.Answer.Scopes)
+	case wire.CodeAPIUnreachable, wire.CodeAPITimeout:
+		if p.RetryAfter == 0 { // There was no answer that could name a pause.
+			p.adviseToWait(pauseAfterFailure)
+		}
 	case wire.CodeTokenRefused:
 		// grantd can take minutes to be sure that the grant no longer works, for example if there is no refresh
 		// token. The person need not wait for that.

@@ -23,6 +23,9 @@ const (
 	problemServerError       wire.Code = "server_error"
 )
 
+// pauseAfterFailure is how long an agent should wait after a server has failed, or has not answered.
+const pauseAfterFailure = 30 * time.Second
+
 // refusalKind is a row of [refusalKinds].
 type refusalKind struct {
 	code    wire.Code
@@ -98,7 +101,7 @@ var refusalKinds = []refusalKind{{
 		return unfinished || r.said.Status >= 500 || r.said.Status < 300 && r.rpc != nil && !r.hasRPCCode(codesOfInvalidRequests...)
 	},
 	mayHaveRun: true,
-	wait:       30 * time.Second,
+	wait:       pauseAfterFailure,
 	cause:      "The MCP server has failed.",
 	advice:     "If it keeps failing, tell the user that the service has a fault.",
 }, {
@@ -110,7 +113,7 @@ var refusalKinds = []refusalKind{{
 	code:       wire.CodeAPIUnreachable,
 	matches:    func(*refusal) bool { return true },
 	mayHaveRun: true,
-	wait:       30 * time.Second,
+	wait:       pauseAfterFailure,
 	cause:      "The answer from the server's address is not one of MCP.",
 	advice:     "If that happens again, tell the user to ask the application's support.",
 }}
