@@ -85,7 +85,7 @@ func heapOfNode() map[string]int {
 var notCounted = []string{
 	"tests/", "bench/", "internal/node/nodetest", // the test and its provider
 	"storage/storagetest", "github.com/cockroachdb/pebble", // the simulated disk, and caches of fixed sizes
-	"github.com/orcaman/concurrent-map", // the fixed table of actors, whose parts are allocated at their first use
+	"github.com/orcaman/concurrent-map",         // the fixed table of actors, whose parts are allocated at their first use
 	"runtime.(*timers)", "runtime.acquireSudog", // room for timers and waiting goroutines, which the runtime reuses
 }
 
