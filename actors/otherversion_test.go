@@ -47,7 +47,7 @@ func TestImportMendsOnlyValuesThatAnEarlierVersionStoredRaw(t *testing.T) {
 			}{
 				"raw":     {model.KindValues, model.FieldAccessToken, "import them again", true},
 				"damaged": {model.KindValues, "other", "", false},
-				"newer":   {"passkey", "passkey", "upgrade the node", false},
+				"newer":   {"passkey", "passkey", "upgrade the leader", false},
 			} {
 				in := model.Import{Ref: model.Ref{Tenant: way, ID: id}, Integration: "demo", Credential: model.Slots{Kind: c.kind, Access: values.Pack().Access}.Unpack()}
 				r.storeSealedAs(in, c.field)
