@@ -89,7 +89,7 @@ func TestDashboardInABrowser(t *testing.T) {
 func (s dashboardSeen) checkWork(t *testing.T) {
 	t.Helper()
 	for page, want := range map[string][]string{
-		"refused": {"not valid here"}, "dead": {"Needs reauth", "removed your app"}, "customer": {"is connected"}, "alive": {"Working", "Works again"},
+		"refused": {"not valid here"}, "dead": {"Needs reauth", "removed your app"}, "customer": {"is connected"}, "alive": {"has not granted contacts.read", "Works again"},
 		"found": {leavingAccount, "initech/shop", "2 selected"}, "links": {leavingAccount + "\thttps://", "initech/shop\thttps://"}, "disconnected": {"Its credentials are destroyed"}, "signedOut": {"API key"},
 		"offboard": {"Offboard " + leavingName + "?", "2\naccounts, 1 active"}, "offboarded": {"Deleted"}, "receipt": {`"tenant":"initech"`, `"signature"`}, "paused": {"Paused, as of "},
 		"asOf": {"Live, as of "}, "stale": {"Not current since " + strings.TrimPrefix(s.Texts["asOf"], "Live, as of ")},
