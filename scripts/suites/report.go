@@ -25,9 +25,9 @@ type event struct {
 type report struct {
 	suite *suite
 	out   io.Writer
-	// running has the output of the tests that have not ended, with that of their subtests, by package
-	// and test. The package's own output has the empty name.
-	running  map[string]map[string][]string
+	// running has the output of the tests that have not ended, by package and test. It includes that of their
+	// subtests, unless those have passed. The package's own output has the empty name.
+	running  map[string]map[string][]event
 	passed   []event
 	skipped  []string
 	failures []failure
@@ -45,7 +45,7 @@ type failure struct {
 const summaryLines = 5
 
 func newReport(s *suite, out io.Writer) *report {
-	return &report{suite: s, out: out, running: make(map[string]map[string][]string)}
+	return &report{suite: s, out: out, running: make(map[string]map[string][]event)}
 }
 
 // read follows go test -json. It prints a line for each package, and the output of what fails.
@@ -73,15 +73,17 @@ func (r *report) add(e event) {
 	}
 	pkg := "." + strings.TrimPrefix(e.Package, module)
 	if r.running[pkg] == nil {
-		r.running[pkg] = make(map[string][]string)
+		r.running[pkg] = make(map[string][]event)
 	}
 	output := r.running[pkg]
 	name, _, isSubtest := strings.Cut(e.Test, "/")
 	switch {
 	case e.Action == "run" && !isSubtest, e.Action == "cont" && !isSubtest:
-		output[name] = append(output[name], "")
+		output[name] = append(output[name], e)
 	case e.Action == "output" && !strings.HasPrefix(e.Output, "=== "):
-		output[name] = append(output[name], e.Output)
+		output[name] = append(output[name], e)
+	case e.Action == "pass" && isSubtest:
+		output[name] = slices.DeleteFunc(output[name], func(line event) bool { return line.Test == e.Test })
 	case isSubtest:
 	case e.Action == "pause" && len(output[name]) == 1: // It waits for its turn, so it cannot be what crashes.
 		delete(output, name)
@@ -102,11 +104,19 @@ func (r *report) add(e event) {
 }
 
 // fromEnd returns the nth line from the end, or nothing.
-func fromEnd(lines []string, n int) string {
+func fromEnd(lines []event, n int) string {
 	if len(lines) < n {
 		return ""
 	}
-	return lines[len(lines)-n]
+	return lines[len(lines)-n].Output
+}
+
+func textOf(lines []event) string {
+	var text strings.Builder
+	for _, line := range lines {
+		text.WriteString(line.Output)
+	}
+	return text.String()
 }
 
 // failPackage blames the tests that were running when their process crashed or timed out. If no
@@ -117,14 +127,14 @@ func (r *report) failPackage(pkg string) {
 			r.fail(pkg, name, name+" did not end")
 		}
 	}
-	fmt.Fprint(r.out, strings.Join(r.running[pkg][""], ""))
+	fmt.Fprint(r.out, textOf(r.running[pkg][""]))
 	if !slices.ContainsFunc(r.failures, func(f failure) bool { return f.pkg == pkg }) {
 		r.failures = append(r.failures, failure{pkg: pkg, what: pkg + " failed outside its tests", repeat: "make test-" + r.suite.name})
 	}
 }
 
 func (r *report) fail(pkg, name, what string) {
-	output := strings.Join(r.running[pkg][name], "")
+	output := textOf(r.running[pkg][name])
 	fmt.Fprint(r.out, output)
 	delete(r.running[pkg], name)
 	lines := slices.Collect(strings.Lines(output))

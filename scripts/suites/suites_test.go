@@ -53,7 +53,7 @@ func TestSummaryNamesEachKindOfFailure(t *testing.T) {
 	for folder, body := range map[string]string{
 		"passes": `t.Log("chatter")`,
 		"skips":  `t.Skip("only root can")`,
-		"fails":  `t.Run("case", func(t *testing.T) { t.Error("the cause") })`,
+		"fails":  `t.Run("good", func(t *testing.T) { t.Log("chatter") }); t.Run("bad", func(t *testing.T) { t.Error("the cause") })`,
 		"exits":  `t.Parallel(); go panic("elsewhere"); select {}`,
 		"broken": `misspelt()`,
 	} {
