@@ -116,12 +116,24 @@ func hasMembers(path string, got, want any) error {
 // refresh checks that one refresh is one request, and that callers get its token.
 func (p *player) refresh(ctx context.Context) error {
 	before := p.mock.Served(p.way.Renewal())
-	if err := p.lab.node.Call(ctx, http.MethodPost, p.accountPath()+"/refresh", nil, nil); err != nil {
+	// An imported token can be due at once. A forced refresh would join that refresh until its answer is stored.
+	if err := p.eventually(func() error { return p.servesNewestToken(ctx) }); err != nil {
+		return err
+	}
+	if err := p.forceRefresh(ctx); err != nil {
 		return err
 	}
 	if p.mock.Served(p.way.Renewal()) == before {
 		return fmt.Errorf("%s has not been asked", p.way.Renewal())
 	}
+	return p.servesNewestToken(ctx)
+}
+
+func (p *player) forceRefresh(ctx context.Context) error {
+	return p.lab.node.Call(ctx, http.MethodPost, p.accountPath()+"/refresh", nil, nil)
+}
+
+func (p *player) servesNewestToken(ctx context.Context) error {
 	var token wire.Token
 	if err := p.lab.node.Call(ctx, http.MethodGet, p.accountPath()+"/token", nil, &token); err != nil {
 		return err
@@ -200,7 +212,7 @@ func (p *player) disconnect(ctx context.Context) error {
 // provoke makes the node use the account's credential. The caller looks at what that does to the account.
 func (p *player) provoke(ctx context.Context) {
 	if p.way.Renewal() != "" {
-		_ = p.refresh(ctx)
+		_ = p.forceRefresh(ctx)
 	}
 	_ = p.callAPI(ctx)
 }
