@@ -237,3 +237,26 @@ func TestWrongRequestsAreRefusedAsTheSpecificationSays(t *testing.T) {
 		}
 	})
 }
+
+func TestAgentLearnsWhichRequestGotNoAnswer(t *testing.T) {
+	for method, want := range map[string]outcome{"initialize": outcomeNotRun, "tools/list": outcomeNotRun, methodCallTool: outcomeUnknown} {
+		t.Run(method, func(t *testing.T) {
+			inWorld(t, func(t *testing.T, w *world) {
+				c, s := connected(w, true, &server{sessions: true})
+				s.change(func() {
+					s.intercept = func(_ http.ResponseWriter, r *http.Request, m message) bool {
+						if m.Method == method {
+							<-r.Context().Done()
+						}
+						return m.Method == method
+					}
+				})
+				res := c.call("files__read", nil)
+				blamesPreparation := strings.Contains(res.http.Body.String(), "only prepared the call")
+				if res.problem().Outcome != want || blamesPreparation != (want == outcomeNotRun) {
+					t.Errorf("the answer is %s", res.http.Body)
+				}
+			})
+		})
+	}
+}

@@ -67,6 +67,9 @@ func (x *exchange) failedCall(ctx context.Context, c *connection, err error, o o
 	case problemInsufficientScope:
 		p.Advice, p.Link = x.adviseOnScopes(ctx, c, p.Answer.Scopes)
 	case wire.CodeAPIUnreachable, wire.CodeAPITimeout:
+		if o == outcomeNotRun && mayHaveRun(err) { // The detail can say that the request may have been carried out.
+			p.Detail = "A request that only prepared the call has failed. " + p.Detail
+		}
 		if p.RetryAfter == 0 { // There was no answer that could name a pause.
 			p.adviseToWait(pauseAfterFailure)
 		}
