@@ -6,19 +6,23 @@ import (
 
 	"github.com/grantd/grantd/internal/catalog"
 	"github.com/grantd/grantd/internal/catalog/factrules"
+	"github.com/grantd/grantd/internal/catalog/hosts"
+	"github.com/grantd/grantd/internal/catalog/placeholder"
 	"github.com/grantd/grantd/internal/model"
 )
 
 // Imported is the part of an imported account that decides whether its API can be found.
 type Imported struct {
-	Kind  model.Kind
-	Facts map[string]string
+	Kind      model.Kind
+	Facts     map[string]string
+	Variables map[string]string
 	// IsRefreshed is set if the account has a refresh token, and grantd may use it.
 	IsRefreshed bool
 }
 
-// ImportWarning names the facts that api_base_url needs and an imported account lacks or has in a wrong form. It leaves
-// out those that grantd learns before the first call. It returns "" if there are none, and never shows a value.
+// ImportWarning names the facts and variables that api_base_url needs and an imported account lacks or has in a wrong
+// form. It leaves out the facts that grantd learns before the first call. It returns "" if there are none, and never
+// shows a value.
 func ImportWarning(p *catalog.Provider, a Imported) string {
 	var warnings []string
 	for _, name := range factrules.Of(p).Names() {
@@ -29,7 +33,29 @@ func ImportWarning(p *catalog.Provider, a Imported) string {
 			warnings = append(warnings, warning)
 		}
 	}
+	for _, name := range missingVariables(p, a) {
+		warnings = append(warnings, variableWarning(p, name))
+	}
 	return strings.Join(warnings, "; ")
+}
+
+func missingVariables(p *catalog.Provider, a Imported) (missing []string) {
+	if p.ConnectBy.EntersValues() { // The values can contain the variables, and an import refuses incomplete values.
+		return nil
+	}
+	for _, name := range placeholder.NamesIn(p.APIBaseURL) {
+		if usual, isVariable := p.URLVariables[name]; isVariable && usual == "" && a.Variables[name] == "" {
+			missing = append(missing, name)
+		}
+	}
+	return missing
+}
+
+func variableWarning(p *catalog.Provider, name string) string {
+	if hosts.VariableOf(p, name).OnlyIntegrationSets() {
+		return fmt.Sprintf("the API's URL needs url_variables.%s, so proxied calls fail until you set it in the integration", name)
+	}
+	return fmt.Sprintf("the API's URL needs variables.%s, so proxied calls fail until you import the account with it", name)
 }
 
 func factWarning(p *catalog.Provider, a Imported, name string) string {

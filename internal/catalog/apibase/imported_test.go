@@ -30,6 +30,11 @@ func TestAnImportIsWarnedOfTheFactsThatItsAPINeeds(t *testing.T) {
 		"one for each organisation":      {"docusign", with("base_uri", "https://eu.docusign.net,https://na2.docusign.net"), "", ""},
 		"a machine account":              {"salesforce", apibase.Imported{Kind: model.KindClientCredentials}, "", ""},
 		"the URL has no fact":            {"slack", refreshed, "", ""},
+		"a variable":                     {"twinfield", refreshed, "cluster", strings.Replace(lacks, "facts", "variables", 1)},
+		"the variable is there":          {"twinfield", apibase.Imported{Variables: map[string]string{"cluster": "accounting2"}}, "", ""},
+		"a variable with a default":      {"clio", refreshed, "", ""},
+		"a variable that is in the key":  {"mailchimp-key", apibase.Imported{Kind: model.KindValues}, "", ""},
+		"a variable of the integration":  {"bitrix24", refreshed, "portal", "the API's URL needs url_variables.%, so proxied calls fail until you set it in the integration"},
 	} {
 		entry := catalogtest.Entry(t, c.entry)
 		if got := apibase.ImportWarning(&entry, c.account); got != strings.Replace(c.want, "%", c.fact, 1) {
@@ -48,13 +53,10 @@ func TestEveryEntryLearnsTheFactsOfItsAPIOrWarnsAnImport(t *testing.T) {
 	for _, p := range catalogtest.Builtin(t) {
 		account := model.Account{Kind: model.KindOAuth2}
 		_, err := apibase.URL(&p, nil)
-		needsFact := false
-		for _, name := range factrules.Of(&p).Names() {
-			needsFact = needsFact || strings.Contains(p.APIBaseURL, "{"+name+"}")
-		}
 		isLearned := len(factrules.Of(&p).MissingInAddresses(&account)) > 0
+		isEntered := p.ConnectBy.EntersValues() && !strings.HasPrefix(p.APIBaseURL, "{") // Only a fact can begin a URL.
 		warning := apibase.ImportWarning(&p, apibase.Imported{Kind: account.Kind})
-		if callsFail := err != nil && needsFact && !isLearned; callsFail != (warning != "") {
+		if callsFail := err != nil && !isLearned && !isEntered; callsFail != (warning != "") {
 			t.Errorf("%s: calls get %v, and the warning is %q", p.ID, err, warning)
 		}
 		if warning != "" {

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"github.com/grantd/grantd/internal/catalog/apibase"
+	"github.com/grantd/grantd/internal/catalog/placeholder"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -11,7 +12,7 @@ func (a *api) importWarning(account *model.Account) string {
 		return ""
 	}
 	isRefreshed := account.HasRefreshToken() && !account.Handover.Observed
-	return a.warningAt(account.Integration, apibase.Imported{Kind: account.Kind, Facts: account.Facts, IsRefreshed: isRefreshed})
+	return a.warningAt(account.Integration, apibase.Imported{Kind: account.Kind, Facts: account.Facts, Variables: account.Variables, IsRefreshed: isRefreshed})
 }
 
 // lineWarning is [api.importWarning] for a line of a longer list. A trial has not changed the account.
@@ -25,7 +26,11 @@ func (a *api) lineWarning(in *model.Import, got *model.Imported, trial bool) str
 		return ""
 	}
 	isRefreshed := !model.RefreshTokenOf(in.Credential).IsZero() && !in.IsObserved() && !account.Handover.Observed
-	return a.warningAt(in.Integration, apibase.Imported{Kind: in.Kind(), Facts: model.MergeFacts(account.Facts, in.Facts), IsRefreshed: isRefreshed})
+	after := apibase.Imported{Kind: in.Kind(), Facts: model.MergeFacts(account.Facts, in.Facts), IsRefreshed: isRefreshed}
+	if removesAll := in.Variables != nil && len(in.Variables) == 0; !removesAll {
+		after.Variables = placeholder.Overlay(account.Variables, in.Variables)
+	}
+	return a.warningAt(in.Integration, after)
 }
 
 func (a *api) warningAt(integration string, account apibase.Imported) string {

@@ -35,3 +35,25 @@ func TestAnImportWithoutAFactOfItsAPIIsAcceptedWithAWarning(t *testing.T) {
 		t.Errorf("the warning of a single import is %q", got.Warning)
 	}
 }
+
+func TestAnImportWithoutAVariableOfItsAPIIsAcceptedWithAWarning(t *testing.T) {
+	w := apitest.NewWorld(t)
+	if _, _, err := w.Registry.Integrations.PutIntegration(t.Context(), "twinfield", integration.Spec{Provider: "twinfield", ClientID: "c"}, model.Secret{}); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		id, more string
+		isWarned bool
+	}{
+		{"without", ``, true},
+		{"with", `"variables":{"cluster":"accounting2"},`, false},
+	} {
+		line := `{"tenant":"acme","id":"` + c.id + `","integration":"twinfield","observed":true,` + c.more + `"credentials":{"type":"oauth2","refresh_token":"r-` + c.id + `"}}`
+		for _, path := range []string{"/v1/accounts:import?dry_run=true", "/v1/accounts:import"} {
+			got := answerAs[wire.ImportResult](t, w.Call("POST", path, apitest.AdminKey, line), 200)
+			if got.Result != wire.ImportCreated || strings.Contains(got.Warning, "variables.cluster") != c.isWarned {
+				t.Errorf("%s, %s: %+v", c.id, path, got)
+			}
+		}
+	}
+}
