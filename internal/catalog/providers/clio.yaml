@@ -11,8 +11,9 @@ url_variable_titles: {regional_domain: Region}
 token_auth_method: client_secret_post
 token_body_format: form
 notes:
-  - Codes and tokens work only in their own region. For a firm outside the United States, set the variable regional_domain to ca.app.clio.com, eu.app.clio.com or au.app.clio.com.
+  - Apps, codes and tokens work only in their own region, so create an integration for each region. Outside the United States, set its variable regional_domain to ca.app.clio.com, eu.app.clio.com or au.app.clio.com.
 sources:
+  - docs.developers.clio.com/handbook/getting-started/regions, an app belongs to one region (2027-01-03)
   - public code, several repositories agree on the four regions (2027-01-03)
   - public code, several repositories agree on the address of the API (2026-12-22)
   - public code, several repositories agree on end points and client authentication (2026-11-25)

@@ -13,8 +13,9 @@ url_variable_titles:
 callback_variables:
   subdomain: subdomain
 requirements:
-  - text: For accounts whose control plane is not sharefile.com, set token_url. The callback names the control plane in its parameter apicp.
+  - text: For accounts whose control plane is not sharefile.com, set token_url and api_base_url. For sharefile.eu, their hosts are {subdomain}.sharefile.eu and {subdomain}.sf-api.eu. The callback names the control plane in its parameter apicp.
 sources:
+  - github.com/citrix/ShareFile-NET, README, and public code, the domains of the control planes (2027-01-03)
   - public code, several repositories agree on the address of the API (2026-12-22)
   - public code, several repositories agree on the end points (2026-11-25)
   - django-allauth, MIT (2026-11-23)
