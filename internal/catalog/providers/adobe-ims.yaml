@@ -13,6 +13,12 @@ api_base_urls:
   - https://lr.adobe.io
   - https://pdf-services.adobe.io
   - https://usermanagement.adobe.io
+  # the regions of Experience Platform
+  - https://platform-aus5.adobe.io
+  - https://platform-can2.adobe.io
+  - https://platform-gbr9.adobe.io
+  - https://platform-nld2.adobe.io
+  - https://platform-va7.adobe.io
 api_headers: {x-api-key: "{client_id}"}
 token_auth_method: client_secret_basic # the body works too
 scopes_for_refresh: [offline_access]
@@ -26,6 +32,7 @@ requirements:
 notes:
   - Not every API of Adobe allows the scope offline_access. Without it there is no refresh token, and an account lasts a day.
 sources:
+  - Adobe's documentation of Experience Platform, as kept in public code, the hosts of the regions (2027-01-03)
   - AdobeDocs/adobe-dev-console guides/authentication (2027-01-02)
   - public code, several repositories agree on the hosts of the other products (2026-12-30)
   - experienceleague.adobe.com, requests to Experience Platform, as copied in public code (2026-12-30)
