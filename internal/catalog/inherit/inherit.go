@@ -65,6 +65,7 @@ func (l Layer) dropScopeChecks() {
 
 // Fit derives the variables of inputs, and removes the inherited values that do not fit the given fields.
 func (l Layer) Fit() {
+	l.Below = l.baseline()
 	l.undoRevisions()
 	l.applyInputs()
 	l.preferOverriddenErrors()

@@ -36,6 +36,7 @@ func TestUserinfoFollowsTheSettings(t *testing.T) {
 		{"an internal name for that host", "mastodon", []string{"url_variables", `{"host": "own.example"}`, "token_url", `"https://own.internal/token"`}, "id"},
 		{"URLs in place of a variable", "servicenow", []string{"token_url", `"https://a.service-now.com/t"`, "authorization_url", `"https://a.service-now.com/a"`}, ""},
 		{"a relay for tokens", "reddit", []string{"token_url", `"https://relay.example/token"`}, "id"},
+		{"the consent page of an earlier release", "amazon", []string{"token_url", `"https://api.amazon.co.uk/auth/o2/token"`, "authorization_url", `"https://www.amazon.com/ap/oa"`}, "user_id"},
 		{"below a path", "mastodon", []string{"url_variables", `{"host": "own.example"}`, "authorization_url", `"https://own.example/social/oauth/authorize"`}, ""},
 		{"an own endpoint", "reddit", []string{"token_url", `"https://own.example/token"`, "userinfo_url", `"https://own.example/me"`}, "id|sub"},
 		{"an own endpoint and path", "reddit", []string{"userinfo_url", `"https://own.example/me"`, "userinfo_subject_field", `"uid"`}, "uid"},

@@ -21,6 +21,8 @@ type revision struct {
 	Entries   []string       `yaml:"entries"`
 	IfChanged []string       `yaml:"if_changed"`
 	Earlier   map[string]any `yaml:"earlier"`
+	// Unchanged has earlier values that still fit the entry's other fields.
+	Unchanged map[string]any `yaml:"unchanged"`
 }
 
 var revisions = sync.OnceValue(func() (all []revision) {
@@ -30,15 +32,40 @@ var revisions = sync.OnceValue(func() (all []revision) {
 	return all
 })
 
+// builtinID returns the id of the built-in entry from which the layer inherits, or "" if there is none.
+func (l Layer) builtinID() string {
+	switch {
+	case l.Below.IsOperatorsOwn():
+		return ""
+	case l.Below.Origin == catalog.Builtin:
+		return l.Below.ID
+	}
+	return l.Below.Extends
+}
+
+// baseline returns the inherited entry with the earlier values that the layer only repeats, so that no rule takes
+// them for a change.
+func (l Layer) baseline() *catalog.Provider {
+	below, id := l.Below, l.builtinID()
+	for _, r := range revisions() {
+		if !slices.Contains(r.Entries, id) {
+			continue
+		}
+		for name, value := range r.Unchanged {
+			f, _ := catalog.FieldNamed(name)
+			earlier, builtin := below.Clone(), l.Builtin(id)
+			setValue(f, &earlier, value)
+			if f.Equal(l.Entry, &earlier) && f.Equal(below, &builtin) {
+				below = &earlier
+			}
+		}
+	}
+	return below
+}
+
 // undoRevisions gives a layer the values for which it may have been written.
 func (l Layer) undoRevisions() {
-	if l.Below.IsOperatorsOwn() {
-		return
-	}
-	id := l.Below.Extends
-	if l.Below.Origin == catalog.Builtin {
-		id = l.Below.ID
-	}
+	id := l.builtinID()
 	for _, r := range revisions() {
 		if slices.Contains(r.Entries, id) && slices.ContainsFunc(r.IfChanged, l.changes) {
 			l.restore(r.Earlier, l.Builtin(id))
@@ -71,7 +98,11 @@ func (l Layer) restore(earlier map[string]any, builtin catalog.Provider) {
 		if l.Given(name) || !f.Equal(l.Entry, &builtin) {
 			continue
 		}
-		raw, _ := json.Marshal(value) // A test checks the file's values.
-		_ = f.Set(l.Entry, raw)
+		setValue(f, l.Entry, value)
 	}
+}
+
+func setValue(f catalog.Field, p *catalog.Provider, value any) {
+	raw, _ := json.Marshal(value) // A test checks the file's values.
+	_ = f.Set(p, raw)
 }

@@ -1,5 +1,6 @@
 # Changes of built-in entries that do not fit the settings which operators may have written for an earlier release.
 # If settings change a field of if_changed, they inherit the earlier values. null means that the field was absent.
+# Settings that repeat an earlier value listed in unchanged do not count as changing that field.
 
 # Version 1.3.0
 - entries: [acuity-scheduling, coinbase, freshbooks, vimeo]
@@ -68,7 +69,10 @@
 - entries: [harvest]
   if_changed: [api_base_url, api_base_urls]
   earlier:
-    facts_request: {url: "https://id.getharvest.com/api/v2/accounts", list_path: accounts, fields: {harvest_account: id}}
+    facts_request: &allProducts {url: "https://id.getharvest.com/api/v2/accounts", list_path: accounts, fields: {harvest_account: id}}
+  unchanged: {facts_request: *allProducts}
+- entries: [amazon]
+  unchanged: {authorization_url: "https://www.amazon.com/ap/oa"}
 - entries: [arcgis]
   if_changed: [refresh_grant_type, refresh_params, refresh_rotation]
   earlier: {refresh_exchange_grant_type: null}

@@ -25,6 +25,8 @@ func TestSettingsInheritTheValuesThatTheyWereWrittenFor(t *testing.T) {
 		{"visma-eaccounting", "token_url", `"https://sandbox.vismaonline.com/token"`, "revocation_url", `null`},
 		{"harvest", "userinfo_url", `"https://api.harvestapp.com/v2/users/me?account_id=1"`, "holder_name", `["userinfo.first_name userinfo.last_name"]`},
 		{"harvest", "token_url", `"https://own.example/token"`, "facts_request", `null`},
+		{"harvest", "facts_request", `{"url": "https://id.getharvest.com/api/v2/accounts", "list_path": "accounts", "fields": {"harvest_account": "id"}}`, "organisation_headers", `{"Harvest-Account-Id": "harvest_account"}`},
+		{"harvest", "facts_request", `{"url": "https://id.getharvest.com/api/v2/accounts", "list_path": "accounts", "fields": {"account": "id"}}`, "organisation_headers", `null`},
 		{"linear", "userinfo_url", `"https://own.example/me"`, "holder_id", `null`},
 		{"teamleader", "error_description_field", `"errors.0.title"`, "error_field", `null`},
 		{"adobe-sign", "token_url", `"https://api.{shard}.adobesign.us/oauth/v2/token"`, "callback_variables", `null`},

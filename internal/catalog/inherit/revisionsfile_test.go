@@ -14,11 +14,13 @@ func TestRevisionsHaveValidFields(t *testing.T) {
 				t.Errorf("%v: unknown field %s", r.Entries, name)
 			}
 		}
-		for name, value := range r.Earlier {
-			f, known := catalog.FieldNamed(name)
-			raw, err := json.Marshal(value)
-			if !known || err != nil || f.Set(&catalog.Provider{}, raw) != nil {
-				t.Errorf("%v: invalid field %s", r.Entries, name)
+		for _, values := range []map[string]any{r.Earlier, r.Unchanged} {
+			for name, value := range values {
+				f, known := catalog.FieldNamed(name)
+				raw, err := json.Marshal(value)
+				if !known || err != nil || f.Set(&catalog.Provider{}, raw) != nil {
+					t.Errorf("%v: invalid field %s", r.Entries, name)
+				}
 			}
 		}
 	}
