@@ -45,6 +45,7 @@ func TestAnAccountSelectsTheHostOfItsRegion(t *testing.T) {
 		{"contentful", "api_base_url", "regional_domain", "api.eu.contentful.com", "api.contentful.com", "api.eu.contentful.com"},
 		{"gainsight", "token_url", "subdomain", "acme.us2", "", "acme.us2.gainsightcloud.com"},
 		{"mercado-libre", "authorization_url", "regional_domain", "mercadolivre.com.br", "auth.mercadolibre.com", "auth.mercadolivre.com.br"},
+		{"mercado-libre", "authorization_url", "regional_domain", "mercadolibre.co.cr", "auth.mercadolibre.com", "auth.mercadolibre.co.cr"},
 		{"netdocuments", "token_url", "domain", "can.netdocuments.com", "api.vault.netvoyage.com", "api.can.netdocuments.com"},
 		{"sap-concur", "token_url", "datacenter", "usg", "us.api.concursolutions.com", "usg.api.concursolutions.com"},
 	} {

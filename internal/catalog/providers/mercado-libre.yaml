@@ -13,7 +13,7 @@ variable_values:
     br: mercadolivre.com.br
     cl: mercadolibre.cl
     co: mercadolibre.com.co
-    cr: mercadolibre.com.cr
+    cr: mercadolibre.co.cr # Old SDKs have com.cr, which is not the site's domain.
     do: mercadolibre.com.do
     ec: mercadolibre.com.ec
     mx: mercadolibre.com.mx
@@ -28,6 +28,7 @@ pkce: supported
 requirements:
   - text: The consent page has a different host in each country. Set the variable regional_domain for the customer's country, for example to mercadolivre.com.br for Brazil.
 sources:
+  - Mercado Libre's list of its sites, as kept in public code, the domain for Costa Rica (2027-01-03)
   - public code, several repositories agree on the consent pages of the countries (2027-01-03)
   - public code, several repositories agree on the address of the API (2026-12-22)
   - npm arctic, MIT (2026-11-23)
