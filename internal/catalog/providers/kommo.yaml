@@ -15,7 +15,9 @@ callback_variables:
 late_api_fields: [callback_variables]
 token_auth_method: client_secret_post
 token_body_format: form
+refresh_params: {redirect_uri: "{optional_redirect_uri}"}
 grant_holder: organisation # assumed, so that no colleague is locked out
 sources:
+  - developers.kommo.com/recipes/getrenew-access-token, redirect_uri in a refresh (2027-01-03)
   - public code, several repositories agree on end points and client authentication (2026-11-25)
   - github.com/SocialiteProviders/Providers, MIT (2026-11-23)
