@@ -14,6 +14,8 @@ api_base_urls:
   - https://sheets.googleapis.com
   - https://translation.googleapis.com
   - https://vision.googleapis.com
+  - https://eu-vision.googleapis.com
+  - https://us-vision.googleapis.com
   - https://youtube.googleapis.com
 api_credential: "X-goog-api-key: {api_key}"
 api_errors:
@@ -21,4 +23,5 @@ api_errors:
   refused: [API_KEY_INVALID] # with the status 400
 unverified: true
 sources:
+  - public code, several repositories agree on the regional hosts of Cloud Vision (2027-01-03)
   - general knowledge, and the entry google-gemini-key (2026-12-31)

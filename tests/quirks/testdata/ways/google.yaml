@@ -197,6 +197,8 @@ ways:
       sheets: {<<: *api_key, url: "https://sheets.googleapis.com/v4/spreadsheets/1"}
       translation: {<<: *api_key, url: "https://translation.googleapis.com/language/translate/v2/languages"}
       vision: {<<: *api_key, url: "https://vision.googleapis.com/v1/images:annotate", method: POST}
+      eu-vision: {<<: *api_key, url: "https://eu-vision.googleapis.com/v1/images:annotate", method: POST}
+      us-vision: {<<: *api_key, url: "https://us-vision.googleapis.com/v1/images:annotate", method: POST}
       youtube: {<<: *api_key, url: "https://youtube.googleapis.com/youtube/v3/videos"}
     no_revocation: &delete_key {source: *general, why: The customer deletes the key in Google's console.}
     dead: *bad_key
