@@ -17,7 +17,10 @@ refresh_rotation: static
 access_token_lifetime_seconds: 3600
 holder_name: [answer.data.name, answer.id_token.name]
 holder_email: [answer.data.email, answer.id_token.email]
+notes:
+  - The entry does not reach Asana Gov, which is at app.asana-gov.com.
 sources:
+  - Asana's help pages, as kept in public code, the host of Asana Gov (2027-01-03)
   - PyPI django-allauth 65.23.4, the holder (2026-12-31)
   - forum.asana.com/t/1048556 and cdata.com, the help of its Asana driver, what default stands for (2026-12-22)
   - developers.asana.com/docs/oauth, data in token answers, as quoted in public code (2026-12-21)

@@ -80,8 +80,10 @@ requirements:
   - setting: scopes
     text: Name at least one scope, in the integration or in each link. Microsoft refuses a link without scopes.
 notes:
+  - No entry reaches the sovereign clouds Bleu in France and Delos in Germany.
   - If a person signs in with a one-time passcode, as guests may, their refresh token expires after 24 hours.
 sources:
+  - public code, several repositories agree on the sign-in hosts of the sovereign clouds (2027-01-03)
   - public code, several repositories agree on 900144, an authorization request without scopes (2026-12-31)
   - MicrosoftDocs/entra-docs v2-admin-consent.md and application-sign-in-unexpected-user-consent-error.md, approval; public code, 90095 (2026-12-31)
   - Microsoft Graph's SDKs, revokeSignInSessions ends the person's refresh tokens at all apps, so nothing is revoked (2026-12-31)

@@ -100,9 +100,11 @@ requirements:
 holder_name: [userinfo.Display_Name]
 holder_email: [userinfo.Email]
 notes:
+  - For customers in other data centres than your own, enable those data centres for your client in Zoho's API console.
   - A person's twenty-first refresh token revokes the oldest.
   - One refresh token yields at most ten access tokens in ten minutes.
 sources:
+  - zoho.com/accounts/protocol/oauth/multi-dc.html, a client must be enabled for each data centre (2027-01-03)
   - PyPI django-allauth 65.23.4, the holder (2026-12-31)
   - npm @zohocrm/nodejs-sdk-8.0 2.0.0, the hosts of sandboxes, developer editions and uploads; those in the UK, the UAE and Singapore and api.zoho.* are general knowledge (2026-12-31)
   - SocialiteProviders, django-allauth, Auth.js, AspNet.Security.OAuth.Providers and OpenIddict, whose token it is (2026-12-30)
