@@ -214,3 +214,22 @@ func BenchmarkRepeatedUse(b *testing.B) {
 		}
 	})
 }
+
+func TestShardsAreSavedAtDifferentTimes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		x := newRig(t)
+		refs := []model.Ref{account(1), {Tenant: "other", ID: "1"}}
+		for _, ref := range refs {
+			x.Note(ref)
+		}
+		for turn := range refs {
+			time.Sleep(gatherTime / 2)
+			synctest.Wait()
+			for shard, ref := range refs {
+				if day, _ := x.load(t.Context(), ref); (day != 0) != (shard <= turn) {
+					t.Errorf("after turn %d, shard %d has the day %q", turn, shard, day)
+				}
+			}
+		}
+	})
+}

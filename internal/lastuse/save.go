@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// gatherTime is how long uses wait for others, and the pause after a round that has failed.
+	// gatherTime is how long a round over all shards takes, and so how long a use waits for others at most.
 	gatherTime = 5 * time.Second
 	// batchUses is how many uses are saved at once.
 	batchUses = 512
@@ -29,23 +29,24 @@ func (r *Recorder) Run(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 		case <-r.wake:
-			retry.Sleep(ctx, gatherTime)
-			if r.saveAll(ctx) != nil {
+			if r.saveAll(ctx, gatherTime) != nil {
 				r.requestRound()
 			}
 		}
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastRoundTimeout)
 	defer cancel()
-	for r.saveAll(ctx) != nil && ctx.Err() == nil {
+	for r.saveAll(ctx, 0) != nil && ctx.Err() == nil {
 		retry.Sleep(ctx, lastRoundPause)
 	}
 }
 
-func (r *Recorder) saveAll(ctx context.Context) error {
+// saveAll spreads the shards evenly over a period. Saving all of them at once would delay requests for tokens.
+func (r *Recorder) saveAll(ctx context.Context, period time.Duration) error {
 	var shards errgroup.Group
 	shards.SetLimit(shardsAtOnce)
 	for shard := range r.queues {
+		retry.Sleep(ctx, period/time.Duration(len(r.queues)))
 		shards.Go(func() error { return r.saveShard(ctx, shard) })
 	}
 	return shards.Wait()
