@@ -4,6 +4,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -46,8 +47,13 @@ var separatorRemover = strings.NewReplacer("_", "", "-", "")
 func (o object) lifetimeFromAliases(names []expiryAlias, now time.Time) time.Duration {
 	plain := make(map[string]string, len(o))
 	for name := range o {
-		if value, ok := o.text(name); ok && len(name) <= maxCode {
-			plain[separatorRemover.Replace(strings.ToLower(name))] = strings.TrimSpace(value)
+		plainName := separatorRemover.Replace(strings.ToLower(name))
+		isAlias := slices.ContainsFunc(names, func(n expiryAlias) bool { return n.name == plainName })
+		if !isAlias || len(name) > maxCode { // Reading the other members would copy the tokens.
+			continue
+		}
+		if value, ok := o.text(name); ok {
+			plain[plainName] = strings.TrimSpace(value)
 		}
 	}
 	for _, n := range names {

@@ -3,79 +3,40 @@ package oauth
 import (
 	"bytes"
 	"encoding/json"
-	"strings"
+	"errors"
+	"io"
+
+	"github.com/go-json-experiment/json/jsontext"
 )
 
 // object is a JSON object, or a form, by names.
 type object map[string]json.RawMessage
 
-// objectIn reads a JSON object; nil: it is none. Every answer with tokens passes here.
-// encoding/json would copy each member and take four times as long, so objectIn only uses
-// it to validate the text. The members are parts of text.
+// objectIn reads a JSON object, or returns nil if the text is none. It accepts what encoding/json accepts, but is
+// several times as fast, because every answer with tokens passes here. The members are parts of text.
 func objectIn(text []byte) object {
-	if !json.Valid(text) {
-		return nil
-	}
-	rest := bytes.TrimLeft(text, space)
-	if rest[0] != '{' {
+	d := jsontext.NewDecoder(bytes.NewBuffer(text), jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
+	if first, err := d.ReadToken(); err != nil || first.Kind() != '{' {
 		return nil
 	}
 	o := make(object)
 	for {
-		rest = bytes.TrimLeft(rest[1:], space) // after the brace, or the comma
-		if rest[0] == '}' {
-			return o
+		token, err := d.ReadToken()
+		if err != nil {
+			return nil
 		}
-		n := valueLen(rest)
-		name := rest[1 : n-1]
-		if bytes.ContainsFunc(name, func(r rune) bool { return r == '\\' || r > '~' }) {
-			return decoded(text) // names that have to be read first
+		if token.Kind() == '}' {
+			break
 		}
-		rest = bytes.TrimLeft(rest[n:], space)
-		rest = bytes.TrimLeft(rest[1:], space) // after the colon
-		n = valueLen(rest)
-		o[string(name)] = json.RawMessage(rest[:n:n])
-		rest = bytes.TrimLeft(rest[n:], space)
-		if rest[0] == '}' {
-			return o
+		name := token.String()
+		value, err := d.ReadValue()
+		if err != nil {
+			return nil
 		}
+		end := int(d.InputOffset())
+		o[name] = text[end-len(value) : end : end]
 	}
-}
-
-const space = " \t\r\n"
-
-// valueLen is the length of the JSON value at the beginning of valid text.
-func valueLen(text []byte) int {
-	depth, quoted := 0, false
-	for i := 0; i < len(text); i++ {
-		switch c := text[i]; {
-		case quoted && c == '\\':
-			i++
-		case c == '"':
-			if quoted = !quoted; !quoted && depth == 0 {
-				return i + 1
-			}
-		case quoted:
-		case c == '{' || c == '[':
-			depth++
-		case c == '}' || c == ']':
-			if depth == 0 { // the end of what a number or a word stands in
-				return i
-			}
-			depth--
-			if depth == 0 {
-				return i + 1
-			}
-		case depth == 0 && (c == ',' || strings.IndexByte(space, c) >= 0):
-			return i
-		}
-	}
-	return len(text)
-}
-
-func decoded(text []byte) object {
-	var o object
-	if json.Unmarshal(text, &o) != nil {
+	if _, err := d.ReadToken(); !errors.Is(err, io.EOF) {
 		return nil
 	}
 	return o

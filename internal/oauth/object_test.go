@@ -3,7 +3,9 @@ package oauth
 import (
 	"encoding/json"
 	"reflect"
+	"strings"
 	"testing"
+	"time"
 )
 
 func FuzzObjectIsReadAsEncodingJSONDoes(f *testing.F) {
@@ -18,8 +20,17 @@ func FuzzObjectIsReadAsEncodingJSONDoes(f *testing.F) {
 		if json.Unmarshal(text, &want) != nil {
 			want = nil
 		}
-		if got := objectIn(text); !reflect.DeepEqual(got, want) {
+		original := string(text)
+		if got := objectIn(text); !reflect.DeepEqual(got, want) || string(text) != original {
 			t.Errorf("%q\n got %q\nwant %q", text, got, want)
 		}
 	})
+}
+
+func BenchmarkObjectWithLongTokens(b *testing.B) {
+	token := strings.Repeat("a1B-", 500)
+	text := []byte(`{"access_token":"` + token + `","token_type":"Bearer","expires_in":3600,"refresh_token":"` + token + `"}`)
+	for b.Loop() {
+		objectIn(text).lifetimeFromAliases(refreshExpiryAliases, time.Time{})
+	}
 }
