@@ -51,6 +51,8 @@ func newCachedRecord(key, stored []byte) cachedRecord {
 
 func (r cachedRecord) key() []byte { return r.data[:r.fieldsAt] }
 
+func (r cachedRecord) fields() []byte { return r.data[r.fieldsAt:r.tokenAt] }
+
 // decode does not copy the access token.
 func (r cachedRecord) decode() (*decodedRecord, error) {
 	ref, err := parseRef(r.key()[1:])
@@ -58,7 +60,7 @@ func (r cachedRecord) decode() (*decodedRecord, error) {
 		return nil, err
 	}
 	d := &decodedRecord{from: &r.data[0]}
-	d.account, err = decodeAccount(ref, r.data[r.fieldsAt:r.tokenAt])
+	d.account, err = decodeAccount(ref, r.fields())
 	d.account.Credential.AccessToken = sealed(slices.Clip(r.data[r.tokenAt:]))
 	return d, err
 }

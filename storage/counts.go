@@ -75,6 +75,7 @@ const (
 	fieldReason              = 5
 	fieldExpiresAt           = 13
 	fieldRefreshExpiresAt    = 14
+	fieldCreatedAt           = 17
 	fieldClaim               = 20
 	fieldDisplayName         = 40
 	fieldAdoptedAt           = 41

@@ -20,19 +20,19 @@ var useGuardKey = []byte{tagUse}
 const useHashLen = 16
 
 // useKey returns the key of an account's day. It differs from that of a deleted account with the same name.
-func useKey(a *model.Account) []byte {
-	hash := sha256.Sum256(appendRef(appendTime(make([]byte, 0, keyRoom), a.CreatedAt), a.Ref))
+func useKey(ref model.Ref, createdAt time.Time) []byte {
+	hash := sha256.Sum256(appendRef(appendTime(make([]byte, 0, keyRoom), createdAt), ref))
 	return append([]byte{tagUse}, hash[:useHashLen]...)
 }
 
 // LastUse returns the stored day of an account's last use, which is zero if there is none. If there is no such account,
 // the error is that of [Group.Account].
 func (g *Group) LastUse(ref model.Ref) (lastuse.Day, error) {
-	a, err := g.peekAccount(ref)
+	a, err := g.AccountHead(ref)
 	if err != nil {
 		return 0, err
 	}
-	return g.storedDay(useKey(a))
+	return g.storedDay(useKey(ref, a.CreatedAt))
 }
 
 func (g *Group) storedDay(key []byte) (day lastuse.Day, err error) {
@@ -58,14 +58,14 @@ func (g *Group) EncodeUses(uses []lastuse.Use, now time.Time) ([]byte, error) {
 	}
 	var puts []Put
 	for _, u := range uses {
-		a, err := g.peekAccount(u.Ref)
+		a, err := g.AccountHead(u.Ref)
 		if errors.Is(err, ErrNotFound) {
 			continue
 		}
 		if err != nil {
 			return nil, err
 		}
-		key := useKey(a)
+		key := useKey(u.Ref, a.CreatedAt)
 		stored, err := g.storedDay(key)
 		if err != nil {
 			return nil, err

@@ -53,22 +53,6 @@ func (g *Group) CachedAccount(ref model.Ref) (a *model.Account, hit bool, err er
 	return &d.account, hit, nil
 }
 
-// peekAccount is like [Group.CachedAccount] for background work: it adds nothing to the cache.
-func (g *Group) peekAccount(ref model.Ref) (a *model.Account, err error) {
-	key := appendAccountKey(make([]byte, 0, keyRoom), ref)
-	r, hit := g.records.get(maphash.Bytes(hashSeed, key), key)
-	if !hit {
-		if r, err = g.loadRecord(ref); err != nil {
-			return nil, err
-		}
-	}
-	d, err := r.decode()
-	if err != nil {
-		return nil, err
-	}
-	return &d.account, nil
-}
-
 func (c *recordCache) get(hash uint64, key []byte) (cachedRecord, bool) {
 	if w := c.underWay.Load(); w != nil && w.concerns(key) {
 		return cachedRecord{}, false

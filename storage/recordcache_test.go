@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"reflect"
 	"runtime"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -69,6 +70,9 @@ func followEveryKindOfWrite(t *testing.T, db *DB) {
 			snapshot.Reset()
 		default:
 			a := account(r, t0)
+			a.CreatedAt = t0.Add(time.Duration(step))
+			a.DisplayName = strings.Repeat("n", kind%3)
+			a.User = strings.Repeat("u", kind%5)
 			a.Credential.Generation = index
 			a.Credential.AccessToken = bytes.Repeat([]byte{byte(step)}, rng.IntN(3))
 			a.Credential.RefreshToken = bytes.Repeat([]byte{byte(step)}, rng.IntN(3))
@@ -87,6 +91,10 @@ func followEveryKindOfWrite(t *testing.T, db *DB) {
 			want, _, wantErr := g.Account(ref(i))
 			if want.Credential.RefreshToken != nil {
 				want.Credential.RefreshToken = model.Sealed(model.OmittedSecret)
+			}
+			wantHead := AccountHead{CreatedAt: want.CreatedAt, DisplayName: want.DisplayName, User: want.User}
+			if head, err := g.AccountHead(ref(i)); !errors.Is(err, wantErr) || head != wantHead {
+				t.Fatalf("after step %d, the head of %s is %+v, %v; want %+v, %v", step, ref(i), head, err, wantHead, wantErr)
 			}
 			got, _, err := g.CachedAccount(ref(i))
 			if d := db.decoded.slot(AccountHash(ref(i))).Load(); wantErr != nil && d != nil && d == lastOf[groupAccount{g, i}] {

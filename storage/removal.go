@@ -15,7 +15,7 @@ func encodeRemoval(c *model.Change) ([]byte, error) {
 	}
 	before := c.Before
 	key := accountKey(c.Ref)
-	b := Batch{Checks: []Check{{Key: key, Revision: c.Expect}}, Deletes: [][]byte{key, useKey(before)}, Puts: []Put{{Key: useGuardKey}}}
+	b := Batch{Checks: []Check{{Key: key, Revision: c.Expect}}, Deletes: [][]byte{key, useKey(before.Ref, before.CreatedAt)}, Puts: []Put{{Key: useGuardKey}}}
 	if !before.Schedule.NextRefreshAt.IsZero() {
 		b.Deletes = append(b.Deletes, scheduleKey(before.Schedule.NextRefreshAt, c.Ref))
 	}

@@ -105,7 +105,7 @@ func (core *Core) appendOwnAudit(ctx context.Context, group uint16, p audit.Parc
 		if e.Account == "" {
 			continue
 		}
-		if a, _, err := state.CachedAccount(e.Ref()); err == nil { // It may have been deleted meanwhile.
+		if a, err := state.AccountHead(e.Ref()); err == nil { // It may have been deleted meanwhile.
 			e.AccountName, e.User = a.DisplayName, cmp.Or(a.User, e.User)
 		}
 	}
