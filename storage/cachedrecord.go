@@ -60,7 +60,7 @@ func (r cachedRecord) decode() (*decodedRecord, error) {
 		return nil, err
 	}
 	d := &decodedRecord{from: &r.data[0]}
-	d.account, err = decodeAccount(ref, r.fields())
+	err = decodeAccountInto(&d.account, ref, r.fields())
 	d.account.Credential.AccessToken = sealed(slices.Clip(r.data[r.tokenAt:]))
 	return d, err
 }

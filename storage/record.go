@@ -26,21 +26,27 @@ var emptyRecords = sync.Pool{New: func() any { return new(storagepb.AccountRecor
 
 // decodeAccount reads a record. Empty lists and byte strings come back as nil,
 // times in UTC.
-func decodeAccount(ref model.Ref, v []byte) (model.Account, error) {
+func decodeAccount(ref model.Ref, v []byte) (a model.Account, err error) {
+	err = decodeAccountInto(&a, ref, v)
+	return a, err
+}
+
+// decodeAccountInto is for requests. The copies of a returned account would double the stack of each waiting caller.
+func decodeAccountInto(a *model.Account, ref model.Ref, v []byte) error {
 	p := emptyRecords.Get().(*storagepb.AccountRecord)
 	defer func() {
 		p.Reset()
 		emptyRecords.Put(p)
 	}()
 	if err := (proto.UnmarshalOptions{Merge: true}).Unmarshal(v, p); err != nil {
-		return model.Account{}, damaged(fmt.Sprintf("record of account %s", ref), err)
+		return damaged(fmt.Sprintf("record of account %s", ref), err)
 	}
 	kind, observed := strings.CutPrefix(p.Kind, observedKind)
 	// A version that does not know the field may have replaced the credential.
 	if at := p.CredentialExpiresAt; at != nil && !proto.Equal(at, p.ExpiresAt) && !proto.Equal(at, p.RefreshExpiresAt) {
 		p.CredentialExpiresAt = nil
 	}
-	a := model.Account{
+	*a = model.Account{
 		Ref:         ref,
 		Kind:        model.Kind(kind),
 		Integration: p.Integration,
@@ -125,7 +131,7 @@ func decodeAccount(ref model.Ref, v []byte) (model.Account, error) {
 	a.Calls = decodeCalls(p.Calls, a.State)
 	a.Usability = decodeUsability(p)
 	a.Handover.DropOutdatedProgress()
-	return a, nil
+	return nil
 }
 
 func storedRefusal(p *storagepb.AccountRecord) model.StoredRefusal {

@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"reflect"
 	"runtime"
+	"runtime/debug"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -204,4 +205,35 @@ func BenchmarkCachedAccount(b *testing.B) {
 			b.Fatal(hit, err)
 		}
 	}
+}
+
+// BenchmarkStackOfAReader reports how much stack a caller keeps who has decoded a record, and then waits.
+func BenchmarkStackOfAReader(b *testing.B) {
+	const readers = 2000
+	a := withLongTokens()
+	record := newCachedRecord(accountKey(a.Ref), encodeAccount(&a))
+	var before, after runtime.MemStats
+	for b.Loop() {
+		var decoded, finished sync.WaitGroup
+		release := make(chan struct{})
+		runtime.GC()
+		runtime.ReadMemStats(&before)
+		percent := debug.SetGCPercent(-1) // A collection would shrink the stacks.
+		decoded.Add(readers)
+		for range readers {
+			finished.Go(func() {
+				if _, err := record.decode(); err != nil {
+					b.Error(err)
+				}
+				decoded.Done()
+				<-release
+			})
+		}
+		decoded.Wait()
+		runtime.ReadMemStats(&after)
+		debug.SetGCPercent(percent)
+		close(release)
+		finished.Wait()
+	}
+	b.ReportMetric(float64(after.StackInuse-before.StackInuse)/readers, "stack-B/reader")
 }
