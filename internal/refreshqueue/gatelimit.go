@@ -15,6 +15,9 @@ const (
 	// The processors count as saturated for saturationMemory after a caller has waited saturationDelay for one.
 	saturationDelay  = 10 * time.Millisecond
 	saturationMemory = time.Second
+	// holdTime is for how long the limit does not rise after a long wait. Most samples are short even on saturated
+	// processors, and a node that rose with them would take the leaders' time from the callers of the other nodes.
+	holdTime = 400 * time.Millisecond
 	// doublingTime is how fast the limit rises. Letting all callers in at once would cause the next saturation.
 	doublingTime = 300 * time.Millisecond
 	// shrinkFactor is what one long wait leaves of the limit.
@@ -54,6 +57,7 @@ func (l *gateLimit) adjust(delay, sinceLastSample time.Duration, callersQueue bo
 	case delay > saturationDelay:
 		l.saturatedAt = time.Now()
 		l.turns = max(l.turns*shrinkFactor, float64(l.lowest))
+	case time.Since(l.saturatedAt) < holdTime:
 	case callersQueue && l.isSaturated(): // A gap between samples may have been a stall.
 		l.grow(sampleInterval)
 	case callersQueue:
