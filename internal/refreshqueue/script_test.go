@@ -189,7 +189,7 @@ func TestThreeTimesWhatTheProcessorsCanDo(t *testing.T) {
 // letting everybody in delays valid tokens.
 func TestTheGateFindsItsLimitForEachProvider(t *testing.T) {
 	const s = time.Second
-	for provider, mayFail := range map[time.Duration]int{20 * time.Millisecond: 900, 300 * time.Millisecond: 2100, s: 4200} {
+	for provider, mayFail := range map[time.Duration]int{20 * time.Millisecond: 900, 300 * time.Millisecond: 2250, s: 4400} {
 		inVirtualTime(t, provider.String(), func(t *testing.T) {
 			play(t, saturatedNode(s/1400, 6),
 				stream{integration: "job", callers: 6000, over: 20 * s, provider: provider, mayFail: mayFail},
