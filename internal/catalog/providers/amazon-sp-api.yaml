@@ -28,7 +28,7 @@ variable_values:
     sg: sellercentral.amazon.sg
     tr: sellercentral.amazon.com.tr
     za: sellercentral.amazon.co.za
-url_variable_titles: {regional_domain: Marketplace}
+url_variable_titles: {regional_domain: Region}
 token_auth_method: client_secret_post
 token_body_format: form
 callback_code_parameter: spapi_oauth_code

@@ -14,7 +14,7 @@ url_variable_patterns:
   auth_host: 'be\.(eu\.)?contentful\.com'
 url_variable_titles:
   auth_host: Host for sign-in
-  regional_domain: Host of the API
+  regional_domain: Region
 token_auth_method: client_secret_post
 token_body_format: form
 default_scopes: [content_management_manage]
