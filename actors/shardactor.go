@@ -148,6 +148,9 @@ func (s *shardActor) terminated(ctx actor.Context, who *actor.PID) {
 		return
 	}
 	c := s.children[ref]
+	// The library's list of children keeps removed PIDs beyond its length. A PID refers to its actor, and so to the
+	// account's records, until a message finds that the actor has stopped.
+	ctx.Unwatch(c.pid)
 	delete(s.byPID, who.Id)
 	delete(s.children, ref)
 	s.shard.sys.counters.Actors.Add(-1)

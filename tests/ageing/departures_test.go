@@ -31,6 +31,7 @@ func TestDeletedTenantsLeaveNoMemory(t *testing.T) {
 		in := &installation{Cluster: nodetest.Start(t, nodetest.Options{Alone: true, Shards: 1, Webhooks: nodetest.Serve(http.HandlerFunc(receive))}), hasDays: true}
 		in.putIntegration(nodetest.Integration)
 		runtime.MemProfileRate = 1
+		atStart := heapOfNode()
 		var heaps []map[string]int
 		for round := range 2 * rounds {
 			for i := range atOnce {
@@ -44,6 +45,9 @@ func TestDeletedTenantsLeaveNoMemory(t *testing.T) {
 				time.Sleep(2 * time.Minute) // Idle actors stop.
 				heaps = append(heaps, heapOfNode())
 			}
+		}
+		if kept := heaps[1]["actors.newAccount"] - atStart["actors.newAccount"]; kept > 0 {
+			t.Errorf("stopped actors keep %d bytes, and with them the records of deleted accounts", kept)
 		}
 		for function, bytes := range heaps[1] {
 			isIn := func(prefix string) bool { return strings.HasPrefix(function, prefix) }
