@@ -87,6 +87,8 @@ var notCounted = []string{
 	"storage/storagetest", "github.com/cockroachdb/pebble", // the simulated disk, and caches of fixed sizes
 	"github.com/orcaman/concurrent-map",         // the fixed table of actors, whose parts are allocated at their first use
 	"runtime.(*timers)", "runtime.acquireSudog", // room for timers and waiting goroutines, which the runtime reuses
+	// The codecs describe each type once, whenever they first meet it.
+	"google.golang.org/protobuf/internal/impl.(*MessageInfo).initOnce", "encoding/json.typeEncoder", "encoding/json.cachedTypeFields",
 }
 
 // allocator returns the innermost function of grantd on a stack, or else the outermost one. It returns "" for
