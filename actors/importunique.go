@@ -60,10 +60,11 @@ func (s *System) reserve(ctx context.Context, what *model.Import) (id []byte, en
 }
 
 // sharedTokenID returns the id of a token that several accounts may have, if only that id can show it before a
-// revocation: the provider revokes single tokens, and has not named the person.
+// revocation. Where a second consent may return the first one's token, either account's person may be unknown.
 func (s *System) sharedTokenID(ctx context.Context, what *model.Import, in *integration.Integration) []byte {
 	token := model.RootTokenOf(what.Credential)
-	if token.IsZero() || len(what.GrantID) > 0 || !revocationrules.Of(&in.Entry).RevokesSingleTokens() {
+	isOnlyEvidence := len(what.GrantID) == 0 && revocationrules.Of(&in.Entry).RevokesSingleTokens()
+	if needsID := isOnlyEvidence || in.ConsentEndsEarlierTokens(); token.IsZero() || !needsID {
 		return nil
 	}
 	return s.tokenID(ctx, what.Integration, token)

@@ -139,8 +139,6 @@ func spareHolders(f *facts) decision {
 	}
 	d := decision{action: f.keepIf(f.needsOwnRevocation()), reason: model.ReasonGrantShared, isSpared: true}
 	switch {
-	case f.others.wereGivenToken:
-		d = decision{action: giveUp, reason: model.ReasonGrantShared, detail: "another account was given the same token, and a revocation would end it"}
 	case f.others.haveToken:
 		// The other account may have only the access token, and then never revokes the refresh token.
 		d.action = f.keepIf(f.Origin != model.OriginMoved && len(f.Account.Grant.ID) > 0)
@@ -154,6 +152,8 @@ func spareHolders(f *facts) decision {
 		d.detail = "an active account may hold the same grant; these tokens are revoked together with those of the last such account"
 	case f.others.haveGrant:
 		d.detail = "another account holds the same grant, which a revocation would end"
+	case f.others.wereGivenToken: // Without the grant's id, that account would not resume this revocation.
+		d = decision{action: giveUp, reason: model.ReasonGrantShared, detail: "another account was given the same token, and a revocation would end it"}
 	default:
 		return decision{}
 	}

@@ -18,6 +18,7 @@ var (
 	exitProviders = []string{
 		"independent", "one-grant", "independent own-servers", "one-token", "independent unknown-reach",
 		"latest-only", "independent keeps-replaced", "one-grant unknown-reach", "independent", "shops",
+		"one-token one-consent unknown-reach no-userinfo subject-field", // As at Notion, an import names no person.
 	}
 	exitSteps = []string{
 		"link", "link", "link", "link", "link", "link", "confirm", "confirm", "wrong-user", "install", "claim", "exchange", "device", "import",

@@ -72,6 +72,7 @@ var variantSettings = map[string]string{
 	"old-cluster": `{}`, // The accounts answer like those of a leader of release 1.2.0.
 	"one-place":   `{}`, // Only one install can wait.
 
+	"one-consent":     `{"token_cap":1}`,
 	"long-claims":     `{"marketplace_claim_seconds":7200}`,
 	"keeps-unclaimed": `{"marketplace_revokes_unclaimed":null}`,
 	"revokes-tokens":  `{"revocation_revokes":"token","revoke_replaced_grants":true}`,
