@@ -12,18 +12,30 @@ import (
 // nobody has chosen that and the provider has not removed them. The person may have selected the wrong company, whose
 // data the application would then mix up. Another holder, subject or shop is left to the rules for those.
 func MovesOrganisation(entry *catalog.Provider, known, next model.Profile) bool {
-	isPresent := func(o model.Organisation) bool { return !o.Removed }
 	isKept := func(o model.Organisation) bool {
 		_, has := next.Organisation(o.ID)
 		return has
 	}
-	// An import's choice among several organisations is no person's, and lasts only while the provider lists it.
-	knowsOld := slices.ContainsFunc(known.Organisations, isPresent) && !known.Inferred && !known.Truncated
 	knowsNew := len(next.Organisations) > 0 && !next.Undecided && !next.Truncated
-	if !knowsOld || !knowsNew || next.Chosen || slices.ContainsFunc(known.Organisations, isKept) {
+	if !hasProtectedOrganisation(known) || !knowsNew || next.Chosen || slices.ContainsFunc(known.Organisations, isKept) {
 		return false
 	}
 	return !isOtherHolder(known.Holder, next.Holder) && !profilerules.ComparesOrganisation(entry)
+}
+
+// LosesOrganisations reports whether a consent would make an account unusable, because it opens none of the account's
+// organisations, and gives it no others either. That happens if a person has chosen one, or if the list is empty.
+func LosesOrganisations(known, next model.Profile) bool {
+	areAllRemoved := len(next.Organisations) > 0 && !slices.ContainsFunc(next.Organisations, isPresent)
+	return hasProtectedOrganisation(known) && areAllRemoved && !isOtherHolder(known.Holder, next.Holder)
+}
+
+func isPresent(o model.Organisation) bool { return !o.Removed }
+
+// hasProtectedOrganisation ignores an import's choice among several organisations, which is no person's, and lasts only
+// while the provider lists it.
+func hasProtectedOrganisation(p model.Profile) bool {
+	return slices.ContainsFunc(p.Organisations, isPresent) && !p.Inferred && !p.Truncated
 }
 
 func isOtherHolder(a, b model.Holder) bool {

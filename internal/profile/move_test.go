@@ -45,3 +45,21 @@ func TestWhichConsentsMoveAnAccount(t *testing.T) {
 		}
 	}
 }
+
+func TestWhichConsentsLeaveAnAccountWithoutOrganisations(t *testing.T) {
+	for name, c := range map[string]struct {
+		known, next string
+		want        bool
+	}{
+		"the only one is not listed":   {"a", "-a", true},
+		"the chosen one is not listed": {"a chosen", "-a chosen", true},
+		"one of two is listed":         {"a b", "a -b", false},
+		"it was removed before":        {"-a", "-a", false},
+		"an import has named it":       {"a chosen by facts", "-a chosen by facts", false},
+		"the provider has no list":     {"a", "", false},
+	} {
+		if got := LosesOrganisations(known(c.known), known(c.next)); got != c.want {
+			t.Errorf("%s: %t", name, got)
+		}
+	}
+}

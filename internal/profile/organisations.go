@@ -72,15 +72,25 @@ func (b *builder) afterConsent(ofGrant []Element) (model.Profile, []Element) {
 }
 
 // counts reports whether an element may be one of the account's organisations. That of another product counts only if
-// the account has it already, because it would otherwise look removed. A reconnect drops it, unless it was chosen.
+// the account has it already, because it would otherwise look removed. A reconnect drops it, unless it was chosen or
+// the account has no other kind.
 func (b *builder) counts(e Element) bool {
 	switch {
 	case !e.IsOfOtherProduct:
 		return true
 	case b.IsNew:
-		return b.Known.Chosen && b.isIn(b.Known, e)
+		return b.isIn(b.Known, e) && (b.Known.Chosen || b.hasOnlyOtherProducts())
 	}
 	return b.isIn(b.Known, e) || b.isIn(model.Profile{Organisations: NamedByFacts(b.entry, b.Facts)}, e)
+}
+
+// hasOnlyOtherProducts reports whether the list shows that all of the account's organisations are of other products.
+func (b *builder) hasOnlyOtherProducts() bool {
+	others, _ := b.profileOf(b.elements(func(e Element) bool { return e.IsOfOtherProduct }))
+	return !slices.ContainsFunc(b.Known.Organisations, func(o model.Organisation) bool {
+		_, isOfOther := others.Organisation(o.ID)
+		return !isOfOther
+	})
 }
 
 // dropped returns the ids of the account's earlier organisations that a profile lacks, the newest last.

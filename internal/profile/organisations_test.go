@@ -62,6 +62,7 @@ func TestOnlyAnAccountThatHasAnOrganisationOfAnotherProductKeepsIt(t *testing.T)
 		"an import that names it":    {had: "old", want: "old chosen by facts", wantFact: "old"},
 		"an account that lacks it":   {known: "a", had: "a", want: "a", wantFact: "a"},
 		"a reconnect":                {consent: true, known: "old a", want: "a", wantFact: "a"},
+		"a reconnect with no other":  {consent: true, known: "old", want: "old a", wantFact: "old,a"},
 		"a reconnect after a choice": {consent: true, known: "old chosen", want: "old chosen", wantFact: "old"},
 	} {
 		e := Evidence{Elements: list("old a"), IsList: true, IsNew: c.consent, Known: known(c.known), Facts: map[string]string{"company": c.had}}

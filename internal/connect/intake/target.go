@@ -25,6 +25,10 @@ var errOtherOrganisation = &model.Unavailable{
 	Err: model.ErrOtherIdentity, Reason: "the consent opens none of the account's organisations; allow_other_identity accepts that",
 }
 
+var errLostOrganisations = &model.Unavailable{
+	Err: model.ErrOtherIdentity, Reason: "the consent opens none of the account's organisations; a link lets the person choose another one, if the consent opens any",
+}
+
 // askTarget finds out whether the target would refuse the grant, if more than its own import depends on that.
 func (a *admission) askTarget(ctx context.Context) error {
 	g, s := &a.grant, &a.situation
@@ -69,6 +73,8 @@ func (a *admission) refuseMove(ctx context.Context) error {
 		s.TargetRefusal = errOtherShop
 	case comparesOrganisations && profile.MovesOrganisation(entry, had.Profile, brought.Profile):
 		s.TargetRefusal = errOtherOrganisation
+	case comparesOrganisations && profile.LosesOrganisations(had.Profile, brought.Profile):
+		s.TargetRefusal = errLostOrganisations
 	}
 	return nil
 }

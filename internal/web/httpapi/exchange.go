@@ -55,7 +55,7 @@ func exchangeProblem(err error) *problem {
 	case errors.Is(err, model.ErrExists):
 		p.detail = "The request does not fit this account, or another account of the tenant; reason may say more. No account was changed."
 	case errors.Is(err, model.ErrOtherIdentity):
-		p.detail = "The code or token belongs to somebody else than the account; reason says more. The account keeps its credential."
+		p.detail = "The code or token is of another person, shop or organisation than the account; reason says more. The account keeps its credential."
 	}
 	return p
 }

@@ -122,7 +122,7 @@ var sentinels = []sentinel{
 	{model.ErrExchangeFailed, kind{wire.CodeExchangeFailed, http.StatusConflict, "The exchange has failed", 0}, ""},
 	{model.ErrOtherIdentity,
 		kind{wire.CodeOtherIdentity, http.StatusConflict, "Another identity", 0},
-		"The provider names another user than the one who connected this account. Nothing was changed. Have the same user authorise, or allow another one in the link."},
+		"The consent is of another person, shop or organisation than the account. Nothing was changed. Have the same user authorise the same one, or allow another identity in the link."},
 	{model.ErrProviderUnavailable,
 		kindUnavailable,
 		"This request needs a new token, and grantd cannot get one from the provider now; reason says why. Try again after Retry-After."},
