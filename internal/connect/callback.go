@@ -76,6 +76,8 @@ type Result struct {
 	SignedInAs Who
 	// Choices are set with [OutcomeChoose]. Again is then the state for [Connect.Choose].
 	Choices []Choice
+	// ReplacesOrganisation is set if the account has organisations, and none of them is among the choices.
+	ReplacesOrganisation bool
 	// Approval is set if an administrator's approval may help the person.
 	Approval *Approval
 	// Account is the account that this answer has connected; the zero Ref: none.
@@ -178,12 +180,15 @@ func (c *Connect) result(ctx context.Context, name string, r *record, v *verdict
 	if !v.trusted {
 		return v.result(r)
 	}
-	var choices []Choice
+	var offered *model.Profile
 	if v.outcome == OutcomeDone && r.offeredChoice(&v.flow) {
-		choices = c.followChoice(ctx, name, r, v)
+		offered = c.followChoice(ctx, name, r, v)
 	}
 	out := v.result(r)
-	out.Choices, out.Who = choices, c.who(ctx, r, v.ending)
+	out.Who = c.who(ctx, r, v.ending)
+	if offered != nil {
+		c.offer(ctx, r, offered, &out)
+	}
 	out.SignedInAs = c.openRefused(ctx, name, r, v.signedInAs)
 	if _, _, failed := v.providerError(); failed && r.Approval != nil && r.Approval.Flow == v.flow.Number {
 		out.Approval = c.approvalOf(name, r)

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog/profilerules"
@@ -85,8 +86,8 @@ func (r *record) offeredChoice(f *flow) bool {
 }
 
 // followChoice replaces the outcome of a flow that has offered a choice by what has become of its grant. It returns
-// the choices if the person still has to choose.
-func (c *Connect) followChoice(ctx context.Context, name string, r *record, v *verdict) []Choice {
+// the grant's profile if the person still has to choose.
+func (c *Connect) followChoice(ctx context.Context, name string, r *record, v *verdict) *model.Profile {
 	switch h := r.Held; {
 	case h.Step == stepChoosing && !v.now.Before(h.Until), h.Reason == reasonNotChosen:
 		v.outcome = OutcomeLate
@@ -98,7 +99,7 @@ func (c *Connect) followChoice(ctx context.Context, name string, r *record, v *v
 			return nil
 		}
 		v.outcome = OutcomeChoose
-		return choicesOf(in.Profile)
+		return in.Profile
 	case r.ConfirmURL != "" && h.Choice > 0: // The application reports the rest.
 	case h.Step == stepTaken:
 		v.outcome = OutcomePending
@@ -108,6 +109,23 @@ func (c *Connect) followChoice(ctx context.Context, name string, r *record, v *v
 		v.duplicate, v.missing = r.Duplicate, h.Missing
 	}
 	return nil
+}
+
+// offer adds the choices to a result, and the account's organisations if every choice replaces them.
+func (c *Connect) offer(ctx context.Context, r *record, offered *model.Profile, out *Result) {
+	out.Choices = choicesOf(offered)
+	if !r.Reconnects {
+		return
+	}
+	had := c.readProfile(ctx, r, r.ref())
+	isOffered := func(o model.Organisation) bool {
+		_, has := offered.Organisation(o.ID)
+		return has
+	}
+	out.ReplacesOrganisation = len(had.Organisations) > 0 && !slices.ContainsFunc(had.Organisations, isOffered)
+	if out.ReplacesOrganisation && !r.OmitHint {
+		out.Who = whoOf(had)
+	}
 }
 
 // Choose records that the person has chosen the organisation with a number, counted from 1. state is that in

@@ -110,3 +110,24 @@ func TestAChosenOrganisationMayBeADuplicate(t *testing.T) {
 		r.wantGrants(2, 0, 0)
 	})
 }
+
+func TestAPersonIsWarnedOnlyIfEveryChoiceMovesTheAccount(t *testing.T) {
+	for name, c := range map[string]struct {
+		offered, named []string
+		omitsHint      bool
+		warns          bool
+	}{
+		"its own is offered": {offered: []string{"a", "b"}},
+		"only others are":    {offered: []string{"b", "c"}, warns: true, named: []string{"a Ltd"}},
+		"omit_hint":          {offered: []string{"b", "c"}, warns: true, omitsHint: true},
+	} {
+		bubble(t, func(t *testing.T, r *rig) {
+			r.signIn(NewLink{}, profileOf("ada", "a"))
+			link := NewLink{Options: Options{ChooseOrganisation: true, OmitHint: c.omitsHint}}
+			v := r.signIn(link, profileOf("ada", c.offered...))
+			if v.Outcome != OutcomeChoose || v.ReplacesOrganisation != c.warns || !slices.Equal(v.Who.Organisations, c.named) {
+				t.Errorf("%s: %+v", name, v.Result)
+			}
+		})
+	}
+}

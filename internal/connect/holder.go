@@ -93,11 +93,16 @@ func (c *Connect) openProfile(ctx context.Context, a *model.Account) (model.Prof
 	return external.Profile, err
 }
 
-// shownProfile returns the profile that pages and hints may use. They do without one that cannot be read now.
+// shownProfile returns the profile that pages and hints may show.
 func (c *Connect) shownProfile(ctx context.Context, r *record, ref model.Ref) model.Profile {
 	if r.OmitHint {
 		return model.Profile{}
 	}
+	return c.readProfile(ctx, r, ref)
+}
+
+// readProfile is [Connect.profileOf] for a page, which does without a profile that cannot be read now.
+func (c *Connect) readProfile(ctx context.Context, r *record, ref model.Ref) model.Profile {
 	ctx, cancel := context.WithTimeout(ctx, fitTimeout)
 	defer cancel()
 	p, err := c.profileOf(ctx, r, ref)

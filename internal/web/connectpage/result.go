@@ -154,7 +154,9 @@ func Result(r connect.Result, accept string) (Page, error) {
 		case "choose":
 			p.Form.Choices, p.Form.Legend = numbered(r.Choices), p.Title
 			p.Form.Button = t.word("enter")
-			if len(r.Choices) == 1 { // The text speaks of several.
+			if r.ReplacesOrganisation {
+				p.Text = t.message("replaces_organisation")
+			} else if len(r.Choices) == 1 { // The text speaks of several.
 				p.Text = nil
 			}
 		}

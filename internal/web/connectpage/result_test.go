@@ -46,3 +46,13 @@ func TestARefusedPersonLearnsWhomToAsk(t *testing.T) {
 		}
 	}
 }
+
+func TestAChoiceThatMovesTheAccountSaysSo(t *testing.T) {
+	r := connect.Result{Outcome: connect.OutcomeChoose, Again: "state", Choices: []connect.Choice{{Name: "b Ltd"}}}
+	for _, r.ReplacesOrganisation = range []bool{false, true} {
+		p, err := PopupResult(r, "en")
+		if warns := strings.Contains(strings.Join(p.Text, " "), "replaces it"); err != nil || warns != r.ReplacesOrganisation {
+			t.Errorf("%+v: %q, %v", r, p.Text, err)
+		}
+	}
+}
