@@ -69,7 +69,7 @@ func (r Rules) Advice(placeholder string) string {
 	if r.Facts[strings.Trim(placeholder, "{}")] == "" {
 		return ""
 	}
-	return "; grantd reads this fact from token answers, so refresh the account, or import it with the fact"
+	return "; grantd reads this fact from token answers, so refresh the account unless it is observed, or import it with the fact"
 }
 
 // Names returns the facts that an account of this provider can have.
