@@ -60,12 +60,15 @@ func (s *System) reserve(ctx context.Context, what *model.Import) (id []byte, en
 }
 
 // sharedTokenID returns the id of a token that several accounts may have, if only that id can show it before a
-// revocation. Where a second consent may return the first one's token, either account's person may be unknown.
+// revocation: the provider has not named the person, or may return the token of an account whose person is unknown.
 func (s *System) sharedTokenID(ctx context.Context, what *model.Import, in *integration.Integration) []byte {
 	token := model.RootTokenOf(what.Credential)
 	isOnlyEvidence := len(what.GrantID) == 0 && revocationrules.Of(&in.Entry).RevokesSingleTokens()
-	if needsID := isOnlyEvidence || in.ConsentEndsEarlierTokens(); token.IsZero() || !needsID {
+	switch {
+	case token.IsZero(), !isOnlyEvidence && !in.ConsentEndsEarlierTokens():
 		return nil
+	case !isOnlyEvidence && in.Entry.Rotates(): // Accounts can share only the access token for long.
+		token = model.AccessTokenOf(what.Credential)
 	}
 	return s.tokenID(ctx, what.Integration, token)
 }

@@ -129,6 +129,13 @@ func (r revokerAccounts) SharedTokenID(ctx context.Context, what *model.Import) 
 	return sys.sharedTokenID(ctx, what, sys.integration(what.Integration))
 }
 
+func (r revokerAccounts) TokenID(ctx context.Context, integration string, token model.Secret) []byte {
+	if r.shard.sys.tokenID == nil {
+		return nil
+	}
+	return r.shard.sys.tokenID(ctx, integration, token)
+}
+
 func (r revokerAccounts) IsBeingDeleted(rec *model.Account) bool {
 	check := r.shard.sys.checkOpen
 	return check != nil && errors.Is(check(rec.Tenant, rec.User), model.ErrInvalid)

@@ -126,3 +126,43 @@ func TestReconnectsDoNotPushAnotherAccountOut(t *testing.T) {
 		}
 	})
 }
+
+// An imported account names no person, so only the tokens show what a second consent has returned again.
+func TestATokenOfAnUnknownPersonIsSparedWhereConsentsRepeatTokens(t *testing.T) {
+	imported, linked := model.Ref{Tenant: "acme", ID: "notes"}, model.Ref{Tenant: "globex", ID: "notes"}
+	for name, c := range map[string]struct {
+		rotation        catalog.Rotation
+		access, refresh string // of the import; the consent has access-one and refresh-one
+		isSpared        bool
+	}{
+		"only the access token":  {catalog.Rotating, "access-one", "", true},
+		"both tokens":            {"static", "access-one", "refresh-one", true},
+		"only the refresh token": {"static", "access-two", "refresh-one", true},
+		"another access token":   {catalog.Rotating, "access-two", "", false},
+		"two other tokens":       {catalog.Rotating, "access-two", "refresh-two", false},
+		"two other, static ones": {"static", "access-two", "refresh-two", false},
+		"both, despite rotation": {catalog.Rotating, "access-one", "refresh-one", true},
+	} {
+		for _, leaving := range []model.Ref{imported, linked} {
+			t.Run(name+"/"+leaving.Tenant, func(t *testing.T) {
+				bubble(t, func(t *testing.T, r *rig) {
+					b := newConsentBook(r, "", c.rotation)
+					r.ints.edit(func(in *integration.Integration) { in.Entry.TokenCap = 1 })
+					first := b.consent(imported, consenter{"adelheid", "demo"})
+					withoutPerson(&first)
+					first.Reauthorise = false
+					first.Credential = model.OAuthGrant{AccessToken: model.NewSecret(c.access), RefreshToken: model.NewSecret(c.refresh)}
+					b.link(first)
+					second := b.consent(linked, consenter{"adelheid", "demo"})
+					second.Credential = model.OAuthGrant{AccessToken: model.NewSecret("access-one"), RefreshToken: model.NewSecret("refresh-one")}
+					b.link(second)
+					b.disconnect(leaving, model.RevokeAuto)
+					time.Sleep(2 * time.Minute)
+					if revoked := b.revocations(); (revoked == 0) != c.isSpared {
+						t.Errorf("after %d revocations, the history has %+v", revoked, r.newest(leaving))
+					}
+				})
+			})
+		}
+	}
+}

@@ -66,7 +66,7 @@ func decide(f *facts) decision {
 func decideDeferred(f *facts) decision {
 	wasAwaited := f.Reason == model.ReasonAwaited
 	switch {
-	case f.others.haveGrant:
+	case f.others.haveGrant, f.others.wereGivenToken:
 		return decision{action: keep, isSpared: true}
 	case f.others.areUnknown, f.others.awaitGrant:
 		return decision{action: keep, isOnlyAwaited: wasAwaited}
@@ -141,7 +141,7 @@ func spareHolders(f *facts) decision {
 	switch {
 	case f.others.haveToken:
 		// The other account may have only the access token, and then never revokes the refresh token.
-		d.action = f.keepIf(f.Origin != model.OriginMoved && len(f.Account.Grant.ID) > 0)
+		d.action = f.keepIf(f.mayBeDeferred())
 		d.detail = "another account has the same token, which a revocation would end"
 	case f.others.areUnknown:
 		return decision{}
@@ -152,8 +152,9 @@ func spareHolders(f *facts) decision {
 		d.detail = "an active account may hold the same grant; these tokens are revoked together with those of the last such account"
 	case f.others.haveGrant:
 		d.detail = "another account holds the same grant, which a revocation would end"
-	case f.others.wereGivenToken: // Without the grant's id, that account would not resume this revocation.
-		d = decision{action: giveUp, reason: model.ReasonGrantShared, detail: "another account was given the same token, and a revocation would end it"}
+	case f.others.wereGivenToken: // That account resumes nothing, but a forced revocation needs the tokens.
+		const detail = "another account was given the same token, and a revocation would end it"
+		d = decision{action: f.keepIf(f.mayBeDeferred()), reason: model.ReasonGrantShared, detail: detail}
 	default:
 		return decision{}
 	}
@@ -177,6 +178,11 @@ func spareHoldersOfReplaced(f *facts) decision {
 
 func onlyCount(outcome model.OtherOutcome, why string) decision {
 	return decision{action: giveUp, countsAs: outcome, detail: why}
+}
+
+// mayBeDeferred reports whether tokens that another account has too can be found again, by their grant's id.
+func (f *facts) mayBeDeferred() bool {
+	return f.Origin != model.OriginMoved && len(f.Account.Grant.ID) > 0
 }
 
 // keepIf returns what happens to the tokens of a spared grant. A node of version 1.0.0 would not delete kept ones with

@@ -1,8 +1,10 @@
 package revocation
 
 import (
+	"bytes"
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/actors/protocol"
@@ -157,7 +159,7 @@ func (r *Revoker) findHolders(ctx context.Context, f *facts) {
 		h.haveGrant = h.ask(ctx, r.accounts(butOwn, grantIDs(a)...))
 		return
 	}
-	h.wereGivenToken = len(a.Imports.TokenID) > 0 && h.ask(ctx, r.accounts(butOwn, a.Imports.TokenID))
+	h.wereGivenToken = h.ask(ctx, r.tokenRecipients(f))
 	switch {
 	case f.revokesSingleTokens():
 		h.haveToken = h.ask(ctx, r.tokenHolders(a))
@@ -172,6 +174,7 @@ func (r *Revoker) findHoldersOfDeferred(ctx context.Context, f *facts) {
 	a, h := &f.Account, &f.others
 	h.awaitGrant = f.Reason == model.ReasonAwaited && h.ask(ctx, r.waitingGrants(a, model.WaitingGrantQuery{IDs: grantIDs(a)}))
 	h.haveGrant = waitsForOwnAccount(&f.Revocation, f.own) || h.ask(ctx, r.accounts(model.GrantQuery{}, grantIDs(a)...))
+	h.wereGivenToken = !h.haveGrant && h.ask(ctx, r.tokenRecipients(f))
 }
 
 // holdersQuery counts the revocation's own account, which may have a newer consent. A discarded grant has a rule of its
@@ -194,6 +197,29 @@ func (r *Revoker) accounts(q model.GrantQuery, ids ...[]byte) question {
 		}
 		return false, nil
 	}
+}
+
+// tokenRecipients asks for other active accounts that were connected or imported with one of a revocation's tokens.
+func (r *Revoker) tokenRecipients(f *facts) question {
+	return func(ctx context.Context) (bool, error) {
+		a := &f.Account
+		ids := [][]byte{a.Imports.TokenID}
+		if f.in.ConsentEndsEarlierTokens() { // Each account is in the index under only one of its tokens.
+			renewal, access, err := r.cfg.Secrets.OpenBoth(ctx, *a)
+			if ignoreSealed(err) != nil {
+				return false, err
+			}
+			ids = append(ids, r.cfg.Accounts.TokenID(ctx, a.Integration, renewal), r.cfg.Accounts.TokenID(ctx, a.Integration, access))
+		}
+		return r.accounts(model.GrantQuery{But: a.Ref}, distinct(ids)...)(ctx)
+	}
+}
+
+// distinct returns the ids that are not empty, each once.
+func distinct(ids [][]byte) [][]byte {
+	ids = slices.DeleteFunc(ids, func(id []byte) bool { return len(id) == 0 })
+	slices.SortFunc(ids, bytes.Compare)
+	return slices.CompactFunc(ids, bytes.Equal)
 }
 
 // tokenHolders asks for other accounts that have one of a record's tokens, because some providers answer a person's

@@ -66,6 +66,8 @@ type Accounts interface {
 	LookUpUnidentified(ctx context.Context, v *model.Revocation)
 	// SharedTokenID returns the id under which accounts with the same token as a grant are found, or nil if it needs none.
 	SharedTokenID(ctx context.Context, what *model.Import) []byte
+	// TokenID returns the [model.TokenID] of a token, or nil if it has none.
+	TokenID(ctx context.Context, integration string, token model.Secret) []byte
 	// IsBeingDeleted reports whether the account's tenant or its user is being deleted.
 	IsBeingDeleted(rec *model.Account) bool
 }
