@@ -54,12 +54,13 @@ func (a *admission) askTarget(ctx context.Context) error {
 }
 
 // refuseMove has the target refuse a grant of another shop or organisation, unless the request allows that.
+// No request allows a grant that would leave the target unusable.
 func (a *admission) refuseMove(ctx context.Context) error {
 	g, s, entry := &a.grant, &a.situation, &a.integration.Entry
 	isConnected := a.target.State != model.StateDisconnected
-	comparesShop := s.IsClaim || isConnected && NamesShop(a.integration)
+	comparesShop := !g.AllowOtherIdentity && (s.IsClaim || isConnected && NamesShop(a.integration))
 	comparesOrganisations := isConnected && a.comparesOrganisations()
-	if g.AllowOtherIdentity || a.target.Integration != g.Integration || !comparesShop && !comparesOrganisations {
+	if a.target.Integration != g.Integration || !comparesShop && !comparesOrganisations {
 		return nil
 	}
 	had, err := a.ExternalOf(ctx, &a.target.Account)
@@ -71,7 +72,7 @@ func (a *admission) refuseMove(ctx context.Context) error {
 		return err
 	case comparesShop && areShopsKnown && isElsewhere(entry, had, brought):
 		s.TargetRefusal = errOtherShop
-	case comparesOrganisations && profile.MovesOrganisation(entry, had.Profile, brought.Profile):
+	case comparesOrganisations && !g.AllowOtherIdentity && profile.MovesOrganisation(entry, had.Profile, brought.Profile):
 		s.TargetRefusal = errOtherOrganisation
 	case comparesOrganisations && profile.LosesOrganisations(had.Profile, brought.Profile):
 		s.TargetRefusal = errLostOrganisations
