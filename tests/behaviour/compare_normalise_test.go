@@ -88,6 +88,9 @@ func (n normaliser) value(value any) any {
 				value[name] = "ANY"
 			}
 		}
+		if earlier, ok := value["earlier"].([]any); ok { // Revocations that run together finish in any order.
+			slices.SortFunc(earlier, func(a, b any) int { return strings.Compare(fmt.Sprint(a), fmt.Sprint(b)) })
+		}
 	}
 	return value
 }

@@ -1,6 +1,7 @@
 package behaviour
 
 import (
+	"cmp"
 	"encoding/json"
 	"maps"
 	"net/http"
@@ -43,7 +44,7 @@ func (p *player) editIntegration(i int, s scriptStep) {
 	_, body := p.send(withETag, "GET /v1/integrations/market")
 	var fields map[string]any
 	p.must(json.Unmarshal(body, &fields))
-	p.must(json.Unmarshal([]byte(integrationEdits[s.trait("change")]), &fields))
+	p.must(json.Unmarshal([]byte(integrationEdits[cmp.Or(s.trait("change"), "nothing")]), &fields))
 	maps.DeleteFunc(fields, func(_ string, value any) bool { return value == nil })
 	body, err := json.Marshal(fields)
 	p.must(err)
