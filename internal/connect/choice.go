@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
-	"slices"
 	"time"
 
 	"github.com/grantd/grantd/internal/catalog/profilerules"
@@ -118,11 +117,7 @@ func (c *Connect) offer(ctx context.Context, r *record, offered *model.Profile, 
 		return
 	}
 	had := c.readProfile(ctx, r, r.ref())
-	isOffered := func(o model.Organisation) bool {
-		_, has := offered.Organisation(o.ID)
-		return has
-	}
-	out.ReplacesOrganisation = len(had.Organisations) > 0 && !slices.ContainsFunc(had.Organisations, isOffered)
+	out.ReplacesOrganisation = len(had.Organisations) > 0 && !had.SharesOrganisation(offered)
 	if out.ReplacesOrganisation && !r.OmitHint {
 		out.Who = whoOf(had)
 	}

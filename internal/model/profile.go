@@ -84,6 +84,14 @@ func (p *Profile) Organisation(id string) (Organisation, bool) {
 	return p.Organisations[at], true
 }
 
+// SharesOrganisation reports whether two profiles have an organisation in common.
+func (p *Profile) SharesOrganisation(other *Profile) bool {
+	return slices.ContainsFunc(p.Organisations, func(o Organisation) bool {
+		_, has := other.Organisation(o.ID)
+		return has
+	})
+}
+
 // HasRemoved reports whether the provider no longer lists one of the organisations.
 func (p *Profile) HasRemoved() bool {
 	return slices.ContainsFunc(p.Organisations, func(o Organisation) bool { return o.Removed })

@@ -12,12 +12,8 @@ import (
 // nobody has chosen that and the provider has not removed them. The person may have selected the wrong company, whose
 // data the application would then mix up. Another holder, subject or shop is left to the rules for those.
 func MovesOrganisation(entry *catalog.Provider, known, next model.Profile) bool {
-	isKept := func(o model.Organisation) bool {
-		_, has := next.Organisation(o.ID)
-		return has
-	}
 	knowsNew := len(next.Organisations) > 0 && !next.Undecided && !next.Truncated
-	if !hasProtectedOrganisation(known) || !knowsNew || next.Chosen || slices.ContainsFunc(known.Organisations, isKept) {
+	if !hasProtectedOrganisation(known) || !knowsNew || next.Chosen || known.SharesOrganisation(&next) {
 		return false
 	}
 	return !isOtherHolder(known.Holder, next.Holder) && !profilerules.ComparesOrganisation(entry)

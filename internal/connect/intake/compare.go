@@ -54,11 +54,7 @@ func Compare(entry *catalog.Provider, a, b External) Likeness {
 }
 
 func mayShareOrganisation(a, b *model.Profile) bool {
-	isShared := func(o model.Organisation) bool {
-		_, has := b.Organisation(o.ID)
-		return has
-	}
-	return len(a.Organisations) == 0 || len(b.Organisations) == 0 || slices.ContainsFunc(a.Organisations, isShared)
+	return len(a.Organisations) == 0 || len(b.Organisations) == 0 || a.SharesOrganisation(b)
 }
 
 // IsOtherShop reports whether the variables of two credentials name different shops.
