@@ -27,6 +27,9 @@ type Situation struct {
 	// ForbidsTransfers is the integration's setting. IsHeldElsewhere is set if the external account belongs to accounts
 	// of which the request connects none.
 	ForbidsTransfers, IsHeldElsewhere bool
+	// IsRefreshTokenTaken is set if the consent has returned the rotating refresh token of an account whose external
+	// account is not known. That account is no [Rival], so nothing would make it give the token up (I3).
+	IsRefreshTokenTaken bool
 
 	// Invalidates is set if a consent invalidates the earlier tokens of its external account.
 	Invalidates bool
@@ -148,7 +151,8 @@ func (s *Situation) refusal() error {
 }
 
 func (s *Situation) isForbiddenTransfer() bool {
-	return s.ForbidsTransfers && s.IsHeldElsewhere && !s.IsInstall
+	isProtected := s.ForbidsTransfers && s.IsHeldElsewhere || s.IsRefreshTokenTaken
+	return isProtected && !s.IsInstall
 }
 
 // targetRefusesNow reports whether the target's refusal ends the request. A request that waits learns of it at its

@@ -24,7 +24,7 @@ func everySituation() iter.Seq[Situation] {
 		var s Situation
 		flags := []*bool{
 			&s.Waits, &s.IsInstall, &s.IsClaim, &s.CanLend, &s.HasDuplicate, &s.RefusesDuplicate, &s.ForbidsTransfers,
-			&s.IsHeldElsewhere, &s.Invalidates, &s.IsUnidentified, &s.IsOutdated, &s.IsLent, &s.IsCopy,
+			&s.IsHeldElsewhere, &s.Invalidates, &s.IsUnidentified, &s.IsOutdated, &s.IsLent, &s.IsCopy, &s.IsRefreshTokenTaken,
 		}
 		for bits := range 1 << len(flags) {
 			for i, flag := range flags {
@@ -77,6 +77,8 @@ func brokenRule(s Situation, d Decision) string {
 		return "two accounts share the tokens, or one gives them up for nothing"
 	case d.Transfers && !s.IsClaim:
 		return "a link takes back the tokens of a repair"
+	case stores && s.IsRefreshTokenTaken && !s.IsInstall:
+		return "two accounts get one refresh token"
 	case stores && isProtected:
 		return "a forbidden transfer happens"
 	case d.Action == StoreInDuplicate && !s.HasDuplicate:

@@ -120,7 +120,7 @@ var (
 	ErrDuplicate = errors.New("the account is connected already")
 	// ErrConnectedElsewhere means that a request would be a forbidden transfer. It names no account, because the
 	// caller may not see that one (I7).
-	ErrConnectedElsewhere = errors.New("the account is connected already, and the integration forbids transfers")
+	ErrConnectedElsewhere = errors.New("another account has the grant, and may not lose it")
 	// ErrOutdated means that the tokens no longer work, because of a later consent, refresh or uninstall.
 	ErrOutdated = errors.New("the grant was replaced")
 )

@@ -77,6 +77,9 @@ func (a *admission) gather(ctx context.Context) error {
 	if err := a.findMatches(ctx); err != nil {
 		return err
 	}
+	if s.Invalidates && len(a.matches) == 0 && !s.IsLent && a.cfg.IsRefreshTokenTaken != nil {
+		s.IsRefreshTokenTaken = a.cfg.IsRefreshTokenTaken(ctx, &g.Import)
+	}
 	isPlainImport := len(a.matches) == 0 && !g.hasWaited() && !r.Waits && r.Refusal == nil && !a.mayHaveDuplicate()
 	mayMoveTarget := r.IsClaim || NamesShop(a.integration) || a.comparesOrganisations()
 	if needsTarget := !g.isInstall() && (!isPlainImport || s.IsLent || mayMoveTarget); needsTarget {

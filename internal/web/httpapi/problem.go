@@ -115,7 +115,7 @@ var sentinels = []sentinel{
 		"An account of this name exists. Choose another id. After a disconnect, the account can take another integration or type of credential, but never another user."},
 	{intake.ErrConnectedElsewhere,
 		kind{wire.CodeAlreadyConnected, http.StatusConflict, "Already connected", 0},
-		"Another account has the same account at the provider, and the integration refuses transfers (on_transfer). No account was connected."},
+		"Another account has the same account at the provider, and either the integration refuses transfers (on_transfer), or the provider has returned that account's refresh token. No account was connected."},
 	{intake.ErrDuplicate,
 		kind{wire.CodeAlreadyConnected, http.StatusConflict, "Already connected", 0},
 		"The person has connected the same account before, and the link refuses duplicates. No account was created. Use the existing one, or make a link with choose_account."},
