@@ -14,7 +14,7 @@ import (
 
 // A refresh token that rotates works for one account only. If two accounts present it, the
 // provider treats that as theft and ends the grant for both. So an import asks all shards
-// whether another account has the same token.
+// whether the same token was imported for another account.
 
 // reserve checks the name of the account, and makes sure
 // that no other account was given the refresh token of an import. id
@@ -45,34 +45,34 @@ func (s *System) reserve(ctx context.Context, what *model.Import) (id []byte, en
 		if !s.importing.begin(id, what.Ref) {
 			continue
 		}
-		if !s.IsRefreshTokenTaken(ctx, what) {
+		if !s.isImportedForOther(ctx, id, what.Ref) {
 			return id, func() { s.importing.end(id) }, nil
 		}
 		s.importing.end(id)
 	}
 	return nil, end, &model.FieldError{
-		Field: "credentials.refresh_token", Text: "was imported for another account, or stored by its link, and that account is connected: the provider would end the grant for both. That account may have the only token that still works, so keep it, or have the person authorise this account. To move the grant, hand that account back to a file, disconnect it with revoke=never, and import the tokens from that file. If the provider does not rotate refresh tokens, set refresh_rotation of the integration to static",
+		Field: "credentials.refresh_token", Text: "was imported for another account, which is connected: the provider would end the grant for both. That account may have the only token that still works, so keep it, or have the person authorise this account. To move the grant, hand that account back to a file, disconnect it with revoke=never, and import the tokens from that file. If the provider does not rotate refresh tokens, set refresh_rotation of the integration to static",
 	}
 }
 
-// IsRefreshTokenTaken reports whether the refresh token of an import or a consent may rotate, and another account is
-// known to have it. It does not wait for a shard that is slow to answer.
+// IsRefreshTokenTaken reports whether the refresh token of a consent may rotate, and was imported for another account
+// that is active.
 func (s *System) IsRefreshTokenTaken(ctx context.Context, what *model.Import) bool {
-	in, token := s.integration(what.Integration), model.RefreshTokenOf(what.Credential)
-	if s.tokenID == nil || token.IsZero() || !in.Entry.Rotates() {
+	token := model.RefreshTokenOf(what.Credential)
+	if s.tokenID == nil || token.IsZero() || !s.integration(what.Integration).Entry.Rotates() {
 		return false
 	}
 	ctx, cancel := context.WithTimeout(ctx, capLimit)
 	defer cancel()
-	q := model.GrantQuery{ID: s.tokenID(ctx, what.Integration, token), But: what.Ref, AtMost: 1}
-	n, err := s.holders(ctx, q)
-	if n == 0 && in.ConsentEndsEarlierTokens() { // A consent's account is in the index under its access token.
-		q.ID = s.tokenID(ctx, what.Integration, model.AccessTokenOf(what.Credential))
-		q.TokenHashes = q.HashTokens(token)
-		n, err = s.holders(ctx, q)
-	}
+	id := s.tokenID(ctx, what.Integration, token)
+	return id != nil && s.isImportedForOther(ctx, id, what.Ref)
+}
+
+// isImportedForOther returns false if a shard does not answer, so that new accounts do not depend on all shards.
+func (s *System) isImportedForOther(ctx context.Context, tokenID []byte, ref model.Ref) bool {
+	n, err := s.holders(ctx, model.GrantQuery{ID: tokenID, But: ref, AtMost: 1})
 	if err != nil {
-		s.log.Warn("could not check whether another account has the imported refresh token", "account", what.Ref.String(), "err", err)
+		s.log.Warn("could not check whether another account has the imported refresh token", "account", ref.String(), "err", err)
 	}
 	return n > 0
 }

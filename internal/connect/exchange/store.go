@@ -26,6 +26,8 @@ func (l *Leader) store(ctx context.Context, p *plan, grant intake.Grant, revoked
 		err = errUnidentified
 	case errors.Is(err, intake.ErrOutdated):
 		err = errReplaced
+	case errors.Is(err, intake.ErrRefreshTokenTaken):
+		err = errRefreshTokenTaken
 	case errors.Is(err, intake.ErrConnectedElsewhere):
 		err = errConnectedElsewhere
 	case !intake.IsRefusal(err):

@@ -27,8 +27,8 @@ type Situation struct {
 	// ForbidsTransfers is the integration's setting. IsHeldElsewhere is set if the external account belongs to accounts
 	// of which the request connects none.
 	ForbidsTransfers, IsHeldElsewhere bool
-	// IsRefreshTokenTaken is set if the consent has returned the rotating refresh token of an account whose external
-	// account is not known. That account is no [Rival], so nothing would make it give the token up (I3).
+	// IsRefreshTokenTaken is set if the consent has returned a rotating refresh token that was imported for another
+	// account. That account keeps it, because an import may name no person, and is then no [Rival] (I3).
 	IsRefreshTokenTaken bool
 
 	// Invalidates is set if a consent invalidates the earlier tokens of its external account.
@@ -142,6 +142,8 @@ func (s *Situation) refusal() error {
 		return s.TargetRefusal
 	case s.isForbiddenTransfer():
 		return cmp.Or(s.TargetRefusal, ErrConnectedElsewhere)
+	case s.IsRefreshTokenTaken && !s.IsInstall:
+		return cmp.Or(s.TargetRefusal, ErrRefreshTokenTaken)
 	case s.HasDuplicate && s.RefusesDuplicate && !s.Waits:
 		return ErrDuplicate
 	case s.ForbidsTransfers && s.Invalidates && s.IsUnidentified && !s.IsInstall: // It may be a transfer.
@@ -151,8 +153,7 @@ func (s *Situation) refusal() error {
 }
 
 func (s *Situation) isForbiddenTransfer() bool {
-	isProtected := s.ForbidsTransfers && s.IsHeldElsewhere || s.IsRefreshTokenTaken
-	return isProtected && !s.IsInstall
+	return s.ForbidsTransfers && s.IsHeldElsewhere && !s.IsInstall
 }
 
 // targetRefusesNow reports whether the target's refusal ends the request. A request that waits learns of it at its
@@ -179,7 +180,9 @@ func (s *Situation) actionAfter(refusal error) Action {
 	return Discard
 }
 
-func (s *Situation) hasOwnTokens() bool { return !s.IsOutdated && !s.IsLent && !s.IsCopy }
+func (s *Situation) hasOwnTokens() bool {
+	return !s.IsOutdated && !s.IsLent && !s.IsCopy && !s.IsRefreshTokenTaken
+}
 
 func (s *Situation) canRepair() bool {
 	return s.hasOwnTokens() && s.Previous != nil && s.Previous.MayBeRepaired && !s.Previous.HasNewerTokens

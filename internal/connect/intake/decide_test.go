@@ -60,7 +60,7 @@ func brokenRule(s Situation, d Decision) string {
 	stores := d.Action == StoreInTarget || d.Action == StoreInDuplicate
 	repairs := d.Action == Repair
 	drops := d.Action == Discard || d.Action == Identify
-	couldRepair := previous.MayBeRepaired && !previous.HasNewerTokens && !s.IsOutdated && !s.IsLent && !s.IsCopy
+	couldRepair := previous.MayBeRepaired && !previous.HasNewerTokens && !s.IsOutdated && !s.IsLent && !s.IsCopy && !s.IsRefreshTokenTaken
 	isProtected := s.ForbidsTransfers && s.IsHeldElsewhere && !s.IsInstall
 	switch {
 	case (stores || repairs) && s.IsOutdated:

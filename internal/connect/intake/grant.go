@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
@@ -121,6 +122,8 @@ var (
 	// ErrConnectedElsewhere means that a request would be a forbidden transfer. It names no account, because the
 	// caller may not see that one (I7).
 	ErrConnectedElsewhere = errors.New("another account has the grant, and may not lose it")
+	// ErrRefreshTokenTaken is the [ErrConnectedElsewhere] of [Situation.IsRefreshTokenTaken].
+	ErrRefreshTokenTaken = fmt.Errorf("%w: it was imported with the same refresh token", ErrConnectedElsewhere)
 	// ErrOutdated means that the tokens no longer work, because of a later consent, refresh or uninstall.
 	ErrOutdated = errors.New("the grant was replaced")
 )

@@ -58,11 +58,15 @@ type consent struct {
 	ReceivedAt time.Time `json:"received_at,omitzero"`
 	// Overlaps is set once another consent has overlapped with this one, whose grant may still be waiting.
 	Overlaps bool `json:"overlaps,omitempty"`
+	// rotates is set if the grant has a refresh token that may rotate. It is not stored.
+	rotates bool
 }
 
-func consentOf(g *Grant) consent {
+func (a *admission) consent() consent {
+	g := &a.grant
+	rotates := a.integration.Entry.Rotates() && !model.RefreshTokenOf(g.Credential).IsZero()
 	sum := sha256.Sum256([]byte("grantd consent 1\x00" + model.Pack(g.Credential).Access.Reveal()))
-	return consent{Token: sum[:12], SentAt: g.SentAt, ReceivedAt: g.ReceivedAt}
+	return consent{Token: sum[:12], SentAt: g.SentAt, ReceivedAt: g.ReceivedAt, rotates: rotates}
 }
 
 // order says how a grant relates to the last consent of its external account.
@@ -74,9 +78,11 @@ type order struct {
 
 // orderOf takes the consent that was sent last for the valid one. A grant that has waited was remembered when it
 // arrived, so another consent of the same instant is later.
+// If a later consent has returned the same tokens, both are valid, unless that consent's account may spend the refresh token.
 func orderOf(own, last consent, hasWaited bool, now time.Time) order {
 	if last.SentAt.IsZero() || bytes.Equal(own.Token, last.Token) {
-		return order{overlaps: last.Overlaps}
+		mayBeSpent := hasWaited && own.rotates && last.SentAt.After(own.SentAt)
+		return order{isOutdated: mayBeSpent, overlaps: last.Overlaps}
 	}
 	if hasWaited {
 		return order{isOutdated: !last.SentAt.Before(own.SentAt)}
@@ -113,9 +119,9 @@ func (a *admission) lock(ctx context.Context) (unlock func(), err error) {
 func (a *admission) lockConsents(ctx context.Context) (unlock func()) {
 	g, memory := &a.grant, longestWait(a.integration)
 	return a.awaitLock(ctx, g.external().Profile, a.consentScope(), func(l *lockRecord) {
-		a.order = orderOf(consentOf(g), l.Last, g.hasWaited(), time.Now())
+		a.order = orderOf(a.consent(), l.Last, g.hasWaited(), time.Now())
 		if !a.order.isOutdated && !g.hasWaited() {
-			l.Last, l.KeepUntil = consentOf(g), instant.Max(l.KeepUntil, time.Now().UTC().Add(memory))
+			l.Last, l.KeepUntil = a.consent(), instant.Max(l.KeepUntil, time.Now().UTC().Add(memory))
 		}
 		l.Last.Overlaps = l.Last.Overlaps || a.order.overlaps
 	})
@@ -148,7 +154,7 @@ func (a *admission) isOutdated(ctx context.Context) (bool, error) {
 		return false, err
 	}
 	l, _, err := a.locks.Load(key)
-	return err == nil && orderOf(consentOf(&a.grant), l.Last, true, time.Now()).isOutdated, err
+	return err == nil && orderOf(a.consent(), l.Last, true, time.Now()).isOutdated, err
 }
 
 // AwaitTurn serialises the exchanges of codes and tokens for one shop, on all nodes, so that their order is known. It

@@ -69,7 +69,7 @@ type Config struct {
 	// TestGrant sends the access token of a grant to the provider. With an account, isRefused is set only if the provider
 	// accepts that account's token in the same request. Neither result is set if the provider cannot be asked. It may be nil.
 	TestGrant func(context.Context, *Grant, *model.Account) (isAccepted, isRefused bool)
-	// IsRefreshTokenTaken reports whether another account has a grant's refresh token, which may rotate. It may be nil.
+	// IsRefreshTokenTaken reports whether a grant's refresh token may rotate, and was imported for another account. It may be nil.
 	IsRefreshTokenTaken func(context.Context, *model.Import) bool
 	Logger              *slog.Logger
 }

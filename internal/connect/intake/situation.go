@@ -77,9 +77,6 @@ func (a *admission) gather(ctx context.Context) error {
 	if err := a.findMatches(ctx); err != nil {
 		return err
 	}
-	if s.Invalidates && len(a.matches) == 0 && !s.IsLent && a.cfg.IsRefreshTokenTaken != nil {
-		s.IsRefreshTokenTaken = a.cfg.IsRefreshTokenTaken(ctx, &g.Import)
-	}
 	isPlainImport := len(a.matches) == 0 && !g.hasWaited() && !r.Waits && r.Refusal == nil && !a.mayHaveDuplicate()
 	mayMoveTarget := r.IsClaim || NamesShop(a.integration) || a.comparesOrganisations()
 	if needsTarget := !g.isInstall() && (!isPlainImport || s.IsLent || mayMoveTarget); needsTarget {
@@ -96,11 +93,25 @@ func (a *admission) gather(ctx context.Context) error {
 		return err
 	}
 	s.HasDuplicate = a.duplicate != nil
+	s.IsRefreshTokenTaken = a.isRefreshTokenTaken(ctx)
 	s.IsHeldElsewhere = isHeldElsewhere(a.matches, func(m *Match) bool { return a.roleOf(&m.AccountView) != Unrelated })
 	if err := cmp.Or(a.describePrevious(), a.describeReconnected(ctx), a.askTarget(ctx)); err != nil {
 		return err
 	}
 	return a.testWaitingGrant(ctx)
+}
+
+// isRefreshTokenTaken asks only where consents invalidate each other. Elsewhere the same refresh token twice shows that
+// the provider does not rotate it for this client.
+func (a *admission) isRefreshTokenTaken(ctx context.Context) bool {
+	if !a.situation.Invalidates || a.cfg.IsRefreshTokenTaken == nil {
+		return false
+	}
+	into := a.grant.Import
+	if a.duplicate != nil {
+		into.Ref = a.duplicate.Ref
+	}
+	return a.cfg.IsRefreshTokenTaken(ctx, &into)
 }
 
 // read returns an account, or nil if there is none.
