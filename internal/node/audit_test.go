@@ -26,12 +26,18 @@ func TestAuditLogOutlivesItsWriter(t *testing.T) {
 		}
 		killed := time.Now()
 		c.Kill("n1")
-		// Until there are new leaders, a follower answers, which may not have applied the last entries.
+		// A follower may not have applied the last entries, and neither may a leader that was just elected.
 		c.Await(time.Minute, "new owners", func() bool { return owned(c, 4, "n1") })
 		c.AwaitMetaLeader()
-		synctest.Wait()
-
 		log := c.Core("n2").AuditLog()
+		for shard := range uint16(4) {
+			c.Await(time.Minute, "the leader to apply its log", func() bool {
+				leader, _ := c.Core("n2").Member.Leader(shard)
+				core, running := c.Running(leader)
+				return running && core.Member.Host().Group(shard).Barrier(t.Context()) == nil
+			})
+		}
+
 		kept := make(map[uint64]bool)
 		c.Await(time.Minute, "the audit log can be read", func() bool {
 			var last time.Time
