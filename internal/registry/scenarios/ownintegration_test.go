@@ -29,12 +29,15 @@ const ownChat = "chat~acme"
 
 // slack exchanges a code, which is the id of a workspace.
 func slack(w http.ResponseWriter, r *http.Request) {
-	if r.URL.Path != "/api/oauth.v2.access" {
-		http.NotFound(w, r)
-		return
-	}
 	w.Header().Set("Content-Type", "application/json")
-	fmt.Fprintf(w, `{"ok":true,"access_token":"xoxb-%s","token_type":"bot","bot_user_id":"U%[1]s","team":{"id":%[1]q}}`, r.PostFormValue("code"))
+	switch r.URL.Path {
+	case "/api/oauth.v2.access":
+		fmt.Fprintf(w, `{"ok":true,"access_token":"xoxb-%s","token_type":"bot","bot_user_id":"U%[1]s","team":{"id":%[1]q}}`, r.PostFormValue("code"))
+	case "/api/auth.revoke":
+		fmt.Fprint(w, `{"ok":true,"revoked":true}`)
+	default:
+		http.NotFound(w, r)
+	}
 }
 
 func startWithTwoChats(t *testing.T) *twoChats {
