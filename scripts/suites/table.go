@@ -46,8 +46,8 @@ var suites = []*suite{
 		name: "simulations", about: "nodes and clusters in virtual time, with fixed seeds", quick: true,
 		env: lessGarbageCollection, flags: oneProcessor,
 		tests: []pattern{
-			"tests/sim", "tests/behaviour", "tests/ageing", "internal/node", "actors", "internal/connect/exchange", "cluster/consensus", "cluster/placement",
-			"internal/fencing/scenarios", "actors/scenarios", "internal/registry/scenarios", "internal/connect/scenarios", "internal/events/scenarios",
+			"actors", "internal/node", "tests/sim", "actors/scenarios", "internal/connect/scenarios", "internal/fencing/scenarios", "internal/registry/scenarios",
+			"cluster/consensus", "tests/behaviour", "internal/connect/exchange", "internal/events/scenarios", "cluster/placement", "tests/ageing",
 		},
 	},
 	{
