@@ -95,7 +95,9 @@ func (tr *trial) setUp() {
 	must(t, err)
 	n.callers = key.Secret
 	for i := range rotatingAccounts + forgivingAccounts {
-		a := &account{id: fmt.Sprintf("account-%04d", i), integration: rotating, provider: tr.provider}
+		// The random end of an id survives compression like that of a token, so the search for tokens must find it.
+		id := fmt.Sprintf("account-%04d-%016x", i, tr.rng.Uint64())
+		a := &account{id: id, integration: rotating, provider: tr.provider}
 		if i >= rotatingAccounts {
 			a.integration = forgiving
 		}

@@ -59,7 +59,7 @@ func (n needles) in(b []byte) []string {
 }
 
 // checkTree searches all files below dir. The controls are texts that are stored but not
-// secret. The search must find all of them, otherwise it does not work.
+// secret. The search must find the last bytes of each, otherwise it does not work.
 func (n needles) checkTree(t *testing.T, dir string, controls ...string) {
 	t.Helper()
 	missing := map[string]bool{}
@@ -78,7 +78,7 @@ func (n needles) checkTree(t *testing.T, dir string, controls ...string) {
 			t.Errorf("I6: %s stands in plaintext in %s", name, d.Name())
 		}
 		for c := range missing {
-			if bytes.Contains(b, []byte(c)) {
+			if bytes.Contains(b, []byte(c[len(c)-windowBytes:])) {
 				delete(missing, c)
 			}
 		}
