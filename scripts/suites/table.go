@@ -31,7 +31,7 @@ var (
 var suites = []*suite{
 	{
 		name: "packages", about: "the tests beside the code; the real program with released data, kills and the README", quick: true,
-		env: lessGarbageCollection, flags: []string{"-p=4", "-parallel=4"},
+		env: lessGarbageCollection, flags: []string{"-p=5", "-parallel=4"},
 		tests: []pattern{
 			// The tests of the real program mostly wait, and the other packages are linked meanwhile.
 			"tests/released:Test*ReleasedData*", "tests/released:TestReleasedInterfaceIsStillThere", "tests/released:TestWhatTheNewestReleaseLacksIsGated",
