@@ -6,8 +6,15 @@ import (
 	"net"
 	"path/filepath"
 	"slices"
+	"sync/atomic"
 
 	"github.com/grantd/grantd/bench/launch"
+)
+
+// Ports are handed out in turn from a random start, so that parallel tests never get the same one.
+var (
+	portOffset = rand.Int32N(10000)
+	portsTried atomic.Int32
 )
 
 // lowPorts returns unused addresses of this machine for TCP and UDP. Their ports are
@@ -15,10 +22,7 @@ import (
 func lowPorts(count int) []string {
 	var free []string
 	for len(free) < count {
-		addr := fmt.Sprint("127.0.0.1:", 22000+rand.IntN(10000))
-		if slices.Contains(free, addr) {
-			continue
-		}
+		addr := fmt.Sprint("127.0.0.1:", 22000+(portOffset+portsTried.Add(1))%10000)
 		l, err := net.Listen("tcp", addr)
 		if err != nil {
 			continue

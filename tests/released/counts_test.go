@@ -11,6 +11,7 @@ import (
 // TestAccountsOfReleasedDataAreCounted checks the counts of accounts. An integration can be
 // deleted only if its count is known, and the data of release 0.1 has no counts.
 func TestAccountsOfReleasedDataAreCounted(t *testing.T) {
+	t.Parallel()
 	archives, err := filepath.Glob("*/*.tar.gz")
 	must(t, err)
 	for _, archive := range archives {

@@ -12,6 +12,7 @@ import (
 // TestAccountsOfReleasedDataAreIndexed finds each account by its facts, its variables and its grant. The
 // first three releases wrote no index.
 func TestAccountsOfReleasedDataAreIndexed(t *testing.T) {
+	t.Parallel()
 	archives, err := filepath.Glob("*/*.tar.gz")
 	must(t, err)
 	searches := 0

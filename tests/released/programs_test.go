@@ -75,6 +75,7 @@ func TestReleasedProgramsCompileAndRun(t *testing.T) {
 // TestReleasedInterfaceIsStillThere: commands with their flags, settings, metrics and
 // events.
 func TestReleasedInterfaceIsStillThere(t *testing.T) {
+	t.Parallel()
 	o := fresh(t)
 	now, err := Commands(grantd(t))
 	must(t, err)

@@ -21,6 +21,7 @@ import (
 // TestReleasedDataOpensWhole opens the data of each released version with nodes of this
 // version. It checks that nothing is missing, and continues what was in progress.
 func TestReleasedDataOpensWhole(t *testing.T) {
+	t.Parallel()
 	lists, err := filepath.Glob("*/*.json")
 	must(t, err)
 	found := 0
