@@ -33,7 +33,7 @@ func TestKilledNodeWithDamagedFiles(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it builds grantd")
 	}
-	tr := &trial{t: t, provider: newProvider(t, 1, time.Hour), node: newNode(t)}
+	tr := newTrial(t, 1, time.Hour)
 	n := tr.node
 	n.Configure(patientConfiguration)
 	must(t, tr.provider.SetFaults())

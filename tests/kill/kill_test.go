@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"strconv"
 	"testing"
@@ -36,8 +35,8 @@ func runTrial(t *testing.T, killsEach int) {
 	if testing.Short() {
 		t.Skip("a node is killed dozens of times")
 	}
-	seed := process.Seed(t, "KILL_SEED")
-	tr := &trial{t: t, killsEach: killsEach, rng: rand.New(rand.NewPCG(seed, 0)), provider: newProvider(t, seed, accessTTL), node: newNode(t)}
+	tr := newTrial(t, process.Seed(t, "KILL_SEED"), accessTTL)
+	tr.killsEach = killsEach
 	tr.setUp()
 	for _, why := range schedule(tr.rng, tr.killsEach) {
 		if tr.dieOf(why); t.Failed() {

@@ -81,6 +81,12 @@ type trial struct {
 	lives     []life
 }
 
+// newTrial returns a trial whose node is not started yet. Access tokens last for tokenTTL.
+func newTrial(t *testing.T, seed uint64, tokenTTL time.Duration) *trial {
+	t.Helper()
+	return &trial{t: t, rng: rand.New(rand.NewPCG(seed, 0)), provider: newProvider(t, seed, tokenTTL), node: newNode(t)}
+}
+
 // dieOf starts the node and lets callers use it until it dies of the cause.
 func (tr *trial) dieOf(why cause) {
 	tr.t.Helper()
