@@ -15,11 +15,14 @@ import (
 
 // A refresh, after the scheduler has woken the account: its actor does what package schedule says is next.
 
-// resumeJitter is over how much time the shards that wait for an integration come back. The
-// first account that does tries whether the integration works again. Without a random delay
-// it could come from the same shard each time, and that shard may have only accounts with
-// ended grants.
+// resumeJitter is over how much time the shards that wait for an integration come back. Without a random
+// delay, the same shard could be first each time, in a hold or in the queue of a rate limit. It must be well
+// below the head start in package health.
 const resumeJitter = 100 * time.Millisecond
+
+// pauseRecheck is how often a shard asks about a paused integration. A probe's result can shorten the pause to this
+// time, and a shard that has not asked by then misses its turn.
+const pauseRecheck = 5 * time.Second
 
 // refreshTasks are the tasks of the shard's schedule.
 func (sh *shard) refreshTasks() schedule.Tasks {
@@ -49,16 +52,16 @@ func (sh *shard) refreshTasks() schedule.Tasks {
 }
 
 // schedulePause implements [schedule.Tasks.Wait].
-func (s *System) schedulePause(integration string, now time.Time) (pause time.Duration, closed bool) {
+func (s *System) schedulePause(e model.Due, now time.Time) (pause time.Duration, closed bool) {
 	if s.quiet() {
 		return schedule.QuietPause, true
 	}
-	if in := s.integration(integration); in == deleted || in.Pause.On() || s.isTooLateToRefresh() {
+	if in := s.integration(e.Integration); in == deleted || in.Pause.On() || s.isTooLateToRefresh() {
 		return schedule.RecheckEvery, true
 	}
-	switch why := s.admission.SchedulePause(integration, model.WorkRefresh); {
+	switch why := s.admission.SchedulePause(e.Integration, model.WorkRefresh, e.At); {
 	case why != nil:
-		return min(max(why.RetryAfter, time.Millisecond), schedule.RecheckEvery) + rand.N(resumeJitter), why.Cause != model.CauseQueued
+		return min(max(why.RetryAfter, time.Millisecond), pauseRecheck) + rand.N(resumeJitter), why.Cause != model.CauseQueued
 	case !s.load.HasQueue() && s.load.Refuses(s.policy.MaxDelay/2, now) != nil: // Callers go first. If they queue, Room has the share.
 		return admission.LoadWindow, false
 	case s.load.Room() == 0:

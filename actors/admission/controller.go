@@ -87,11 +87,12 @@ func (c *Controller) InspectAll(fn func(integration string, m *health.Machine, n
 const queueSeconds = 2
 
 // SchedulePause says why a schedule should begin no more of an integration's work now, or returns nil. Work
-// that waits in a long queue would hold a place in its shard's schedule that other integrations need.
-func (c *Controller) SchedulePause(integration string, work model.Work) (why *model.Unavailable) {
+// that waits in a long queue would hold a place in its shard's schedule that other integrations need. due is the time
+// of the schedule's first entry of the integration.
+func (c *Controller) SchedulePause(integration string, work model.Work, due time.Time) (why *model.Unavailable) {
 	l := c.lane(integration, work)
 	l.do(func(now time.Time) {
-		if why = l.health.SchedulePause(now); why == nil && l.limiter != nil && float64(l.scheduled.length) >= max(1, queueSeconds*float64(l.limiter.Limit())) {
+		if why = l.health.SchedulePause(due, now); why == nil && l.limiter != nil && float64(l.scheduled.length) >= max(1, queueSeconds*float64(l.limiter.Limit())) {
 			why = model.CauseQueued.Refusal(model.ScopeIntegration, time.Second, "others wait already")
 		}
 	})

@@ -107,7 +107,7 @@ func TestTheNewestRateIsKept(t *testing.T) {
 		for range 25 {
 			all = append(all, n.enter(client("a"), scheduled))
 		}
-		if why := n.controller.SchedulePause("crm", model.WorkRefresh); why == nil || why.Cause != model.CauseQueued {
+		if why := n.controller.SchedulePause("crm", model.WorkRefresh, time.Now()); why == nil || why.Cause != model.CauseQueued {
 			t.Errorf("with a long queue, the schedule gets %v", why)
 		}
 		older.end(succeeded)

@@ -43,7 +43,7 @@ func TestFailingRevocationsDelayNoOtherWork(t *testing.T) {
 					time.Sleep(time.Minute)
 					_ = n.revoke(fmt.Sprint(i%10), c.host, &c.failure)
 					for _, work := range []model.Work{model.WorkRevocation, model.WorkRefresh} {
-						if why := n.controller.SchedulePause("crm", work); why != nil {
+						if why := n.controller.SchedulePause("crm", work, time.Now()); why != nil {
 							t.Fatalf("%s pauses: %v", work, why)
 						}
 					}

@@ -153,7 +153,7 @@ func (n *node) enter(rec *model.Account, u health.Urgency) *refresh {
 func (r *refresh) end(f *model.Failure) { r.Done(f, false) }
 
 func (n *node) pause() time.Duration {
-	if why := n.controller.SchedulePause("crm", model.WorkRefresh); why != nil {
+	if why := n.controller.SchedulePause("crm", model.WorkRefresh, time.Now()); why != nil {
 		return why.RetryAfter
 	}
 	return 0

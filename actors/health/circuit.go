@@ -88,6 +88,9 @@ func (m *Machine) isUntroubled(tenant string) bool {
 	return m.parts[part{model.ScopeTenant, tenant}] == nil
 }
 
+// needsProbes reports whether the integration is paused until a request succeeds.
+func (m *Machine) needsProbes() bool { return m.in.Broken || m.all.opened > 0 }
+
 // isFreshProbe reports whether a caller of an untroubled tenant may pass a pause of the integration. Such callers
 // have turns of their own, or a few tenants that fail could take all probes.
 func (m *Machine) isFreshProbe(r *Request, now time.Time) bool {
@@ -95,8 +98,7 @@ func (m *Machine) isFreshProbe(r *Request, now time.Time) bool {
 		return true
 	}
 	newCaller := r.Urgent && !r.passed
-	paused := m.in.Broken || m.all.opened > 0
-	due := paused && !now.Before(m.freshProbe)
+	due := m.needsProbes() && !now.Before(m.freshProbe)
 	return newCaller && due && m.isUntroubled(r.Account.Tenant)
 }
 
@@ -117,6 +119,9 @@ func (m *Machine) pass(r *Request, now time.Time) {
 	r.passed, r.probesClient = true, m.in.Broken
 	if r.probesClient {
 		m.clientProbe = now.Add(m.clientPause(now.Sub(m.in.Since)))
+	}
+	if !r.Urgent {
+		m.turn = turn{}
 	}
 	m.emit(Pass{r})
 }

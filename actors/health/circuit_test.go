@@ -134,7 +134,7 @@ func TestOneTenantsAccountsShowThatTheProviderIsDown(t *testing.T) {
 			}
 			m.Step(Answered{Request: r, Failure: &tc.failure}, now, 0.5)
 		}
-		if own, others := m.Refusal(m.request(customer(99)), now), m.SchedulePause(now); (own != nil) != tc.want || others != nil {
+		if own, others := m.Refusal(m.request(customer(99)), now), m.SchedulePause(now, now); (own != nil) != tc.want || others != nil {
 			t.Errorf("%s: the tenant gets %v, and the schedule of the other one %v", name, own, others)
 		}
 	}

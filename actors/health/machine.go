@@ -5,7 +5,8 @@
 // package admission carries out. The scripts in testdata show the rules at work, and DESIGN.md has the reasons.
 //
 //   - blame.go: whom a refusal concerns. evidence.go has what that is decided from.
-//   - circuit.go: who pauses after failures, and who probes. early.go paces the probes for callers.
+//   - circuit.go: who pauses after failures, and who probes. early.go paces the probes for callers, and turn.go
+//     orders those of the schedule.
 //   - hold.go: the slow start and the hold, which limit the harm that a stale copy of the data does.
 //   - report.go: what operators are told.
 package health
@@ -36,6 +37,7 @@ type Machine struct {
 	failedHosts []string
 	clientProbe time.Time // when a misconfigured integration is tried next
 	freshProbe  time.Time // when the next request may pass for which [Machine.isFreshProbe] holds
+	turn        turn
 
 	draw    float64 // of the present step
 	effects []Effect
@@ -219,10 +221,15 @@ func (m *Machine) Refusal(r *Request, now time.Time) *model.Unavailable {
 	return m.circuitRefusal(r, now)
 }
 
-// SchedulePause says why the schedule should wake no account of the integration now, or returns nil.
-func (m *Machine) SchedulePause(now time.Time) *model.Unavailable {
+// SchedulePause says why a schedule should not wake its longest overdue account of the integration now, or returns
+// nil. due is the time of that account's entry.
+func (m *Machine) SchedulePause(due, now time.Time) *model.Unavailable {
 	if m.gate.held() && m.gate.untilProbe(now) > 0 {
 		return model.CauseHeld.Refusal(model.ScopeIntegration, m.gate.untilProbe(now), "")
 	}
-	return cmp.Or(m.clientRefusal(&Request{}, now), m.pause(&m.all, &Request{}, m.sparesWorkingTenant(now), now))
+	pause := cmp.Or(m.clientRefusal(&Request{}, now), m.pause(&m.all, &Request{}, m.sparesWorkingTenant(now), now))
+	if !m.needsProbes() {
+		return pause
+	}
+	return m.turn.wait(due, pause, now)
 }

@@ -18,13 +18,14 @@ import (
 //	ask ACCOUNT [caller]   a request asks to be sent; a caller has no valid token
 //	end ACCOUNT RESULT     the request ends with one of the results below, or is "withdrawn"
 //	try ACCOUNT RESULT     both, if the request passes
-//	wait DURATION, samples ACCOUNT…, edit, schedule, report
+//	schedule [DURATION]    a shard asks about an entry that was due so long after the story's start
+//	wait DURATION, samples ACCOUNT…, edit, report
 //
 // Circuits open after three failures. "new rotating" has refresh tokens that a copy may have spent. A result has the
 // refusals, the verdicts that differ from the provider's word, and the effects.
 func TestScripts(t *testing.T) {
 	script.Run(t, "new", func(first *script.Step) script.Player {
-		s := &story{now: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), rotating: first.Flag("rotating"), requests: map[string]*Request{}}
+		s := &story{now: storyStart, rotating: first.Flag("rotating"), requests: map[string]*Request{}}
 		s.Machine = New(usual(3).policy, &integration.Integration{ID: "crm", Version: 1, AcceptedAt: s.now}, s.now, 0.5)
 		return func(line *script.Step) string {
 			s.out = nil
@@ -33,6 +34,8 @@ func TestScripts(t *testing.T) {
 		}
 	})
 }
+
+var storyStart = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 
 var results = map[string]*model.Failure{
 	"ok":                  nil,
@@ -118,7 +121,11 @@ func (s *story) play(line *script.Step, verb string, args []string) {
 	case "edit":
 		s.write(func(in *integration.Integration) { in.Version, in.Broken = in.Version+1, false })
 	case "schedule":
-		s.sayWait("the schedule", s.SchedulePause(s.now))
+		due := storyStart
+		if len(args) > 0 {
+			due = due.Add(line.Duration(args[0]))
+		}
+		s.sayWait("the schedule", s.SchedulePause(due, s.now))
 	case "report":
 		if p, _ := s.Report(s.now); p.FailingSince.IsZero() {
 			s.say("no failure is reported")

@@ -92,12 +92,12 @@ func (r *Revoker) next(after model.Due) (at time.Time, ok bool, err error) {
 }
 
 // pause implements [schedule.Tasks.Wait].
-func (r *Revoker) pause(integration string, now time.Time) (pause time.Duration, closed bool) {
+func (r *Revoker) pause(e model.Due, now time.Time) (pause time.Duration, closed bool) {
 	if r.cfg.Quiet() {
 		r.since.Store(&now)
 		return schedule.QuietPause, true
 	}
-	if why := r.cfg.Admission.SchedulePause(integration, model.WorkRevocation); why != nil {
+	if why := r.cfg.Admission.SchedulePause(e.Integration, model.WorkRevocation, e.At); why != nil {
 		return why.RetryAfter, true
 	}
 	return 0, false

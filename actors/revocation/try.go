@@ -124,7 +124,7 @@ func (r *Revoker) isPaused(f *facts, err error) bool {
 	if !model.IsWait(err) {
 		return false
 	}
-	_, isClosed := r.pause(f.Account.Integration, time.Now())
+	_, isClosed := r.pause(model.Due{Integration: f.Account.Integration}, time.Now())
 	return isClosed
 }
 

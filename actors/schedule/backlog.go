@@ -179,6 +179,9 @@ func (b *backlog) insert(e model.Due) bool {
 // more: the next call goes on.
 func (b *backlog) recheck(now time.Time, busy func(model.Due) bool) (more bool, err error) {
 	entries, err := b.due(now, b.checked, readBatch)
+	if err == nil {
+		b.dropMoved(entries)
+	}
 	for _, e := range entries {
 		if !busy(e) {
 			b.insert(e)
@@ -189,6 +192,19 @@ func (b *backlog) recheck(now time.Time, busy func(model.Due) bool) (more bool, 
 		b.checked = model.Due{}
 	}
 	return more, err
+}
+
+// dropMoved removes from the paused queues what the store no longer has. stored is the batch after b.checked.
+// Each former entry would give its account a further turn as the probe.
+func (b *backlog) dropMoved(stored []model.Due) {
+	hasMoved := func(e model.Due) bool {
+		i, there := slices.BinarySearchFunc(stored, e, compareDue)
+		beyondBatch := i == readBatch
+		return !there && !beyondBatch && compareDue(e, b.checked) > 0
+	}
+	for _, q := range b.paused {
+		q.entries = slices.DeleteFunc(q.entries, hasMoved)
+	}
 }
 
 // pause takes a queue out of the turns until then.

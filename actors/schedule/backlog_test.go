@@ -169,3 +169,35 @@ func TestEntryThatWasWrittenBehindTheReadingIsWoken(t *testing.T) {
 		t.Error("an account that could not commit is forgotten")
 	}
 }
+
+func TestRecheckDropsOnlyMovedEntriesOfAPausedIntegration(t *testing.T) {
+	start := time.Now().UTC()
+	var entries []model.Due
+	for i := range 2 * readBatch {
+		integration := []string{"paused", "other"}[i%2]
+		entries = append(entries, model.Due{At: start.Add(time.Duration(i)), Ref: model.Ref{ID: fmt.Sprint(i)}, Integration: integration})
+	}
+	s, now := newSchedule(entries), start.Add(time.Minute)
+	b := newBacklog(s.due)
+	for more := true; more; {
+		more, _ = b.readMore(now)
+	}
+	q := b.queues["paused"]
+	b.pause(q, now.Add(time.Minute))
+	var want []model.Due
+	for i, e := range q.entries {
+		if i%5 == 0 {
+			s.remove(e)
+		} else {
+			want = append(want, e)
+		}
+	}
+	// No entry is inserted again, so one that was dropped by mistake stays missing.
+	allBusy := func(model.Due) bool { return true }
+	for more := true; more; {
+		more, _ = b.recheck(now, allBusy)
+	}
+	if !slices.Equal(q.entries, want) {
+		t.Errorf("the queue has %d entries, want the %d that are stored", len(q.entries), len(want))
+	}
+}

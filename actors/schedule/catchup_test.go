@@ -21,7 +21,7 @@ func workOff(entries []model.Due, slack time.Duration) (begun []time.Time) {
 	var s *Scheduler
 	s = NewScheduler(slog.New(slog.DiscardHandler), Tasks{
 		MaxInFlight: 64, MaxPerIntegration: 48, Slack: func(model.Ref) time.Duration { return slack },
-		Wait: func(string, time.Time) (time.Duration, bool) { return 0, false },
+		Wait: func(model.Due, time.Time) (time.Duration, bool) { return 0, false },
 		Due: func(now time.Time, e model.Due, limit int) ([]model.Due, error) {
 			due := slices.DeleteFunc(after(e), func(d model.Due) bool { return d.At.After(now) })
 			return due[:min(len(due), limit)], nil

@@ -45,9 +45,9 @@ type Tasks struct {
 	// Due returns the entries after the given one whose time has come, and Next the time of the first after it.
 	Due  func(now time.Time, after model.Due, limit int) ([]model.Due, error)
 	Next func(after model.Due) (time.Time, bool, error)
-	// Wait is for how long nothing can be done for an integration; 0: it can. closed reports
-	// whether its provider is the cause, and not that there is much to do.
-	Wait func(integration string, now time.Time) (pause time.Duration, closed bool)
+	// Wait is for how long nothing can be done for the integration whose first entry is e; 0: it can.
+	// closed reports whether its provider is the cause, and not that there is much to do.
+	Wait func(e model.Due, now time.Time) (pause time.Duration, closed bool)
 	// Begin begins the task of an entry, which ends with [Scheduler.End]. It does
 	// not block. ready is since when this node could have begun it, if that is later than the
 	// entry's time.

@@ -116,7 +116,7 @@ func (w *schedulerLoop) beginSome(now time.Time) error {
 		if q == nil || err != nil {
 			return err
 		}
-		if wait, closed := w.tasks.Wait(q.integration, now); wait > 0 {
+		if wait, closed := w.tasks.Wait(q.entries[0], now); wait > 0 {
 			if closed {
 				q.ready = now.Add(wait)
 			}
