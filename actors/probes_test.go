@@ -35,8 +35,8 @@ func (f failingAccounts) refs(works model.Ref, n int) (refs []model.Ref) {
 func TestFailingAccountsDoNotTakeEveryProbe(t *testing.T) {
 	for _, failure := range []*model.Failure{
 		blocked(),
-		{Class: model.Misconfigured, Code: "invalid_client", Status: 401, Sent: true},
-		{Class: model.Transient, Code: "http_503", Status: 503, Sent: true},
+		refusal(model.Misconfigured, "invalid_client", 401),
+		refusal(model.Transient, "http_503", 503),
 	} {
 		for name, failing := range map[string]failingAccounts{
 			"many tenants in one shard": {failure: failure, sameShard: true},
