@@ -25,8 +25,8 @@ type trackedConn struct {
 }
 
 const (
-	// newConnGrace is how long a new connection may take to send its request. Some clients keep a
-	// spare connection, on which no request comes.
+	// newConnGrace is how long a new connection may take to send its request. After that it is a
+	// spare connection, which some clients open and may never use.
 	newConnGrace = time.Second
 	// trackerTick is the time between two checks whether all connections have gone.
 	trackerTick = 5 * time.Millisecond
@@ -46,13 +46,18 @@ func (t *connTracker) onConnState(c net.Conn, s http.ConnState) {
 	}
 }
 
+// owesAnswer reports whether a request is under way, or is about to arrive.
+func (c trackedConn) owesAnswer() bool {
+	return c.state == http.StateActive || c.state == http.StateNew && time.Since(c.since) < newConnGrace
+}
+
 // drained reports whether no answer is owed. If idle is set, no idle connection may be left
-// either.
+// either. A spare connection counts as idle, because its client may use it at any time.
 func (t *connTracker) drained(idle bool) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, c := range t.conns {
-		if c.state == http.StateActive || c.state == http.StateIdle && idle || c.state == http.StateNew && time.Since(c.since) < newConnGrace {
+		if idle || c.owesAnswer() {
 			return false
 		}
 	}

@@ -89,3 +89,23 @@ func TestIdleConnectionsAreWaitedForNoLongerThanAsked(t *testing.T) {
 		}
 	})
 }
+
+// A client's pool holds connections that it has used, and spare ones that it has opened and not
+// needed yet. It may send its next request on either kind.
+func TestConnectionsInAClientsPoolGetTimeForOneMoreRequest(t *testing.T) {
+	t.Parallel()
+	for _, state := range []http.ConnState{http.StateNew, http.StateIdle} {
+		for _, linger := range []time.Duration{0, lingerFor} {
+			synctest.Test(t, func(t *testing.T) {
+				v := newConnTracker()
+				v.onConnState(&net.TCPConn{}, state)
+				<-time.After(2 * newConnGrace)
+				began := time.Now()
+				v.wait(t.Context(), linger)
+				if took := time.Since(began); took != linger {
+					t.Errorf("it waited %v for a connection that is %v, want %v", took, state, linger)
+				}
+			})
+		}
+	}
+}
