@@ -24,7 +24,9 @@ func Start(t testing.TB, program string, providers http.Handler) *Remote {
 	t.Helper()
 	cmd := exec.Command(program)
 	cmd.Stderr = os.Stderr
-	cmd.Env = append(cmd.Environ(), "GOMAXPROCS=1", "GOGC=400") // Both save processor time.
+	// Both settings save processor time. With a single thread, a revocation of 1.3.0 that resumes itself would spin for
+	// minutes at one instant of virtual time, because only a race with its scheduler ends that loop.
+	cmd.Env = append(cmd.Environ(), "GOMAXPROCS=2", "GOGC=400")
 	in, err := cmd.StdinPipe()
 	must(t, err)
 	out, err := cmd.StdoutPipe()
