@@ -109,6 +109,7 @@ var refusals = map[wire.Code]string{
 	wire.CodeMisconfigured:       "The provider refuses the integration: correct it first.",
 	wire.CodeProviderUnavailable: "That is not possible at the moment. Try again soon.",
 	wire.CodeConflict:            "It was changed meanwhile. Look at it again before you repeat the change.",
+	wire.CodeIntegrationInUse:    "Accounts of this integration are still connected. Disconnect them first, or move them to another integration.",
 	wire.CodeUnknownOutcome:      "It is not known whether this was done. Load the page again before you repeat it.",
 	wire.CodeNoQuorum:            "The cluster cannot store changes at the moment. Try again soon.",
 	wire.CodeOverloaded:          "grantd has too much to do at the moment. Try again soon.",

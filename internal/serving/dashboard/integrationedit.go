@@ -22,6 +22,8 @@ var integrationEditRoutes = routes{
 	"POST /ui/integrations/{id}/resume":  (*visit).resumeIntegration,
 	"GET /ui/integrations/{id}/release":  (*visit).releaseIntegration,
 	"POST /ui/integrations/{id}/release": (*visit).releaseIntegration,
+	"GET /ui/integrations/{id}/delete":   (*visit).deleteIntegration,
+	"POST /ui/integrations/{id}/delete":  (*visit).deleteIntegration,
 	"GET /ui/integrations/{id}/check":    (*visit).askToCheck,
 	"POST /ui/integrations/{id}/check":   (*visit).checkIntegration,
 	"POST /ui/integrations/{id}/correct": (*visit).reviewCorrections,
@@ -77,7 +79,7 @@ type integrationForm struct {
 	Needs clientFields
 	// NeedsSigningSecret is set if the provider signs its webhooks with a secret of their own.
 	NeedsSigningSecret bool
-	Values             url.Values // by the names of the fields
+	Values             editForm
 	Path               string
 	Choices            jobChoices
 }
@@ -85,7 +87,7 @@ type integrationForm struct {
 // formValuesOf returns the fields of the form for an integration.
 func formValuesOf(n wire.NewIntegration) (url.Values, error) {
 	values := url.Values{
-		"version": {n.Version}, "client_id": {n.ClientID}, "scopes": {strings.Join(n.Scopes, "\n")}, "mcp_url": {n.MCPURL},
+		versionField: {n.Version}, "settings": nil, "client_id": {n.ClientID}, "scopes": {strings.Join(n.Scopes, "\n")}, "mcp_url": {n.MCPURL},
 		"redirect_uri": {n.RedirectURI}, "return_origins": {strings.Join(n.ReturnOrigins, " ")}, "client_secret_expires_on": {n.ClientSecretExpiresOn},
 	}
 	if len(n.Settings) == 0 {
@@ -106,7 +108,21 @@ func indented(settings map[string]json.RawMessage) (string, error) {
 	return text.String(), err
 }
 
-func (v *visit) showIntegrationForm(in wire.Integration, values url.Values) error {
+// storedValuesOf returns the fields of the form as the integration has them.
+func (v *visit) storedValuesOf(in wire.Integration) (url.Values, error) {
+	values, err := formValuesOf(in.Edit())
+	if err != nil {
+		return nil, err
+	}
+	entry, err := v.entryOf(in)
+	values[omitNames] = nil
+	if entry.OmitNames {
+		values.Set(omitNames, "yes")
+	}
+	return values, err
+}
+
+func (v *visit) showIntegrationForm(in wire.Integration, values editForm) error {
 	entry, err := v.entryOf(in)
 	if err != nil {
 		return err
@@ -115,7 +131,7 @@ func (v *visit) showIntegrationForm(in wire.Integration, values url.Values) erro
 	needs.ID, needs.Secret, needs.Key = needs.ID || in.ClientID != "", needs.Secret || in.ClientSecretSet, needs.Key || in.ClientKeySet
 	signs := len(entry.WebhookSignatures) > 0 && entry.WebhookSecret != "client_secret"
 	form := integrationForm{Integration: in, Needs: needs, NeedsSigningSecret: signs || in.SigningSecretSet, Values: values, Path: integrationPath(in.ID)}
-	form.Choices = jobChoicesOf(entry.SetupGuide, values)
+	form.Choices = jobChoicesOf(entry.SetupGuide, values.Values)
 	return v.show("integrationform", "Edit "+in.ID, form)
 }
 
@@ -134,35 +150,41 @@ func (v *visit) editWith(changes map[string]json.RawMessage, typed url.Values) e
 	if err != nil {
 		return err
 	}
-	n := in.Edit()
-	if n.Settings == nil {
-		n.Settings = map[string]json.RawMessage{}
-	}
-	maps.Copy(n.Settings, changes)
-	values, err := formValuesOf(n)
+	stored, err := v.storedValuesOf(in)
 	if err != nil {
 		return err
 	}
-	entry, err := v.entryOf(in)
-	if err != nil {
-		return err
+	form := v.editForm("integration", stored)
+	if len(changes) > 0 {
+		settings := map[string]json.RawMessage{}
+		maps.Copy(settings, in.Edit().Settings)
+		maps.Copy(settings, changes)
+		text, err := indented(settings)
+		if err != nil {
+			return err
+		}
+		form.Set("settings", text)
 	}
-	if entry.OmitNames {
-		values.Set(omitNames, "yes")
-	}
-	maps.Copy(values, typed)
-	return v.showIntegrationForm(in, values)
+	maps.Copy(form.Values, typed)
+	return v.showIntegrationForm(in, form)
 }
 
-// saveIntegration answers POST /ui/integrations/{id}/edit. What the form does not have stays as it is. The
-// API refuses the change if the integration has changed since the form was shown.
+// saveIntegration answers POST /ui/integrations/{id}/edit. What the form does not have stays as it is.
 func (v *visit) saveIntegration() error {
 	in, err := v.integrationToChange()
 	if err != nil {
 		return err
 	}
+	stored, err := v.storedValuesOf(in)
+	if err != nil {
+		return err
+	}
+	showAgain := func() error { return v.showIntegrationForm(in, v.editForm("integration", stored)) }
+	if !v.acceptEdit("integration", stored) {
+		return showAgain()
+	}
 	form, n := v.r.PostForm, in.Edit()
-	for name, text := range map[string]*string{"version": &n.Version, "client_id": &n.ClientID, "redirect_uri": &n.RedirectURI, "mcp_url": &n.MCPURL} {
+	for name, text := range map[string]*string{"client_id": &n.ClientID, "redirect_uri": &n.RedirectURI, "mcp_url": &n.MCPURL} {
 		if form.Has(name) {
 			*text = form.Get(name)
 		}
@@ -186,7 +208,7 @@ func (v *visit) saveIntegration() error {
 		var fault string
 		if n.Settings, fault = parseSettings(form.Get("settings")); fault != "" {
 			v.fault(field{Name: "settings", Label: "Settings"}, fault)
-			return v.showIntegrationForm(in, form)
+			return showAgain()
 		}
 	}
 	if err := v.applyOmitNames(in, &n); err != nil {
@@ -195,7 +217,7 @@ func (v *visit) saveIntegration() error {
 	saved, err := v.api().PutIntegration(v.r.Context(), in.ID, n)
 	if err != nil {
 		v.refuse(err)
-		return v.showIntegrationForm(in, form)
+		return showAgain()
 	}
 	if retry := form.Get("retry"); retry != "" {
 		if len(saved.Warnings) > 0 {
@@ -206,7 +228,6 @@ func (v *visit) saveIntegration() error {
 	if len(saved.Warnings) > 0 {
 		v.notice = notices["integration-saved"]
 		v.warnings = saved.Warnings
-		form.Del("secret") // The page repeats only a secret that was refused.
 		return v.integration()
 	}
 	return v.back(integrationPath(in.ID), "integration-saved")

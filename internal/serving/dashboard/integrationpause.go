@@ -1,7 +1,7 @@
 package dashboard
 
 import (
-	"net/http"
+	"net/url"
 	"time"
 
 	"github.com/grantd/grantd/wire"
@@ -9,10 +9,13 @@ import (
 
 // pauseBody is the content of the page that asks before an integration is paused.
 type pauseBody struct {
-	Path, Reason string
+	Path string
+	Form editForm
 	// Risks say which grants can expire during the pause.
 	Risks []string
 }
+
+func pauseValuesOf(in wire.Integration) url.Values { return url.Values{"reason": {in.PauseReason}} }
 
 // askToPause answers GET /ui/integrations/{id}/pause.
 func (v *visit) askToPause() error {
@@ -24,10 +27,7 @@ func (v *visit) askToPause() error {
 	if err != nil {
 		return err
 	}
-	b := pauseBody{Path: integrationPath(in.ID), Reason: in.PauseReason, Risks: pauseRisks(entry)}
-	if v.r.Method == http.MethodPost {
-		b.Reason = v.r.PostForm.Get("reason")
-	}
+	b := pauseBody{Path: integrationPath(in.ID), Form: v.editForm("pause", pauseValuesOf(in)), Risks: pauseRisks(entry)}
 	return v.show("pause", "Pause "+in.ID+"?", b)
 }
 
@@ -66,8 +66,14 @@ func spanLabel(seconds int64) string {
 
 // pauseIntegration answers POST /ui/integrations/{id}/pause.
 func (v *visit) pauseIntegration() error {
-	in, err := v.api().PauseIntegration(v.r.Context(), v.r.PathValue("id"), v.r.PostForm.Get("reason"))
+	in, err := v.api().Integration(v.r.Context(), v.r.PathValue("id"))
 	if err != nil {
+		return err
+	}
+	if !v.acceptEdit("pause", pauseValuesOf(in)) {
+		return v.askToPause()
+	}
+	if _, err := v.api().PauseIntegration(v.r.Context(), in.ID, v.r.PostForm.Get("reason")); err != nil {
 		v.refuse(err)
 		return v.askToPause()
 	}

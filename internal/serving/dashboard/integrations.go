@@ -57,14 +57,11 @@ type integrationBody struct {
 	Entry wire.Provider // with the integration's settings applied
 	// CallbackURL is what must be registered at the provider, and KeysURL where the provider
 	// finds the client's public keys; empty: it has none.
-	CallbackURL, KeysURL string
-	MayChange            bool
-	InIncident           bool // some of its accounts are
-	SecretIsDue          bool // the client secret expires soon, or has expired
-	// Secret and SecretExpiresOn are as the person typed them, if they were refused.
-	Secret, SecretExpiresOn string
-	// ProviderName is the setting name, or what the person has typed for it.
-	ProviderName string
+	CallbackURL, KeysURL                          string
+	MayChange                                     bool
+	InIncident                                    bool // some of its accounts are
+	SecretIsDue                                   bool // the client secret expires soon, or has expired
+	SecretForm, TextsForm, LogoForm, BrandingForm editForm
 }
 
 // callbackURL is where providers send people back, unless an integration has an address of its
@@ -86,33 +83,44 @@ func (v *visit) integration() error {
 		return err
 	}
 	public := strings.TrimSuffix(v.d.PublicURL(), "/")
-	if v.code != 0 {
-		v.typed(&in)
-	}
-	b := integrationBody{listedIntegration: listedIntegration{Integration: in, Accounts: accountsOf(st, in.ID)}, CallbackURL: cmp.Or(in.RedirectURI, v.callbackURL()), MayChange: v.operates(), Secret: v.r.PostForm.Get("secret")}
+	b := integrationBody{listedIntegration: listedIntegration{Integration: in, Accounts: accountsOf(st, in.ID)}, CallbackURL: cmp.Or(in.RedirectURI, v.callbackURL()), MayChange: v.operates()}
 	b.Entry, b.Way = entry, wayOf(in, entry)
 	b.Status, b.Own = v.integrationStatus(b.Way, in, st), ownNamesOf(b.Way, entry)
 	b.InIncident = len(about(st, in.ID, "incident")) > 0
-	b.SecretIsDue, b.SecretExpiresOn = len(about(st, in.ID, "client_secret")) > 0, v.r.PostForm.Get("client_secret_expires_on")
-	if v.r.PostForm.Has("name") {
-		b.ProviderName = v.r.PostForm.Get("name")
-	} else {
-		_ = json.Unmarshal(in.Settings["name"], &b.ProviderName) // The setting may be absent.
-	}
+	b.SecretIsDue = len(about(st, in.ID, "client_secret")) > 0
+	b.SecretForm, b.TextsForm = v.editForm("secret", partOf(in, "secret")), v.editForm("texts", partOf(in, "texts"))
+	b.LogoForm, b.BrandingForm = v.editForm("logo", partOf(in, "logo")), v.editForm("branding", partOf(in, "branding"))
 	if in.ClientKeySet {
 		b.KeysURL = public + "/v1/integrations/" + url.PathEscape(in.ID) + "/jwks.json"
 	}
 	return v.show("integration", in.ID, b)
 }
 
+// partOf returns the stored values of one of the forms on an integration's page.
+func partOf(in wire.Integration, form string) url.Values {
+	switch form {
+	case "texts":
+		var name string
+		_ = json.Unmarshal(in.Settings["name"], &name) // The setting may be absent.
+		return url.Values{"name": {name}, "description": {in.Description}}
+	case "logo":
+		return url.Values{"logo": {cmp.Or(in.Logo, &wire.Logo{}).Path}}
+	case "branding":
+		branding := cmp.Or(in.Branding, &wire.Branding{})
+		return url.Values{"display_name": {in.DisplayName}, "logo_url": {branding.LogoURL}, "color": {branding.Color}}
+	}
+	return url.Values{versionField: {in.Version}}
+}
+
 // rotateSecret answers POST /ui/integrations/{id}/secret.
 func (v *visit) rotateSecret() error {
 	secret := v.r.PostForm.Get("secret")
 	if clean.Text(secret) == "" {
+		v.unsaved = "secret"
 		v.fault(fields["client_secret"], "Enter the new secret.")
 		return v.integration()
 	}
-	return v.changeIntegration("secret", func(n *wire.NewIntegration) {
+	return v.changeIntegration("secret", "secret", func(n *wire.NewIntegration) {
 		n.ClientSecret, n.ClientSecretExpiresOn = wire.Secret(secret), v.r.PostForm.Get("client_secret_expires_on")
 		n.SkipSecretCheck = v.r.PostForm.Has("skip_secret_check")
 	})
@@ -121,14 +129,14 @@ func (v *visit) rotateSecret() error {
 // changeBranding answers POST /ui/integrations/{id}/branding: how customers see the product.
 func (v *visit) changeBranding() error {
 	form := v.r.PostForm.Get
-	return v.changeIntegration("branding", func(n *wire.NewIntegration) {
+	return v.changeIntegration("branding", "branding", func(n *wire.NewIntegration) {
 		n.DisplayName, n.Branding = form("display_name"), &wire.Branding{LogoURL: form("logo_url"), Color: form("color")}
 	})
 }
 
 // changeDescription answers POST /ui/integrations/{id}/description.
 func (v *visit) changeDescription() error {
-	return v.changeIntegration("branding", func(n *wire.NewIntegration) {
+	return v.changeIntegration("texts", "branding", func(n *wire.NewIntegration) {
 		n.Description = v.r.PostForm.Get("description")
 		if v.r.PostForm.Has("name") {
 			setProviderName(n, clean.Text(v.r.PostForm.Get("name")))
@@ -147,22 +155,15 @@ func setProviderName(n *wire.NewIntegration, name string) {
 	}
 }
 
-// typed puts what the person typed in place of what is stored, if that was refused.
-func (v *visit) typed(in *wire.Integration) {
-	if form := v.r.PostForm; form.Has("description") {
-		in.Description = form.Get("description")
-	}
-	if form := v.r.PostForm; form.Has("display_name") {
-		in.DisplayName, in.Branding = form.Get("display_name"), &wire.Branding{LogoURL: form.Get("logo_url"), Color: form.Get("color")}
-	}
-}
-
-// changeIntegration changes a part of an integration. All else stays as it is.
-func (v *visit) changeIntegration(done string, change func(*wire.NewIntegration)) error {
+// changeIntegration saves one of the forms on an integration's page. All else stays as it is.
+func (v *visit) changeIntegration(form, done string, change func(*wire.NewIntegration)) error {
 	id := v.r.PathValue("id")
 	in, err := v.api().Integration(v.r.Context(), id)
 	if err != nil {
 		return err
+	}
+	if !v.acceptEdit(form, partOf(in, form)) {
+		return v.integration()
 	}
 	n := in.Edit()
 	change(&n)
@@ -174,7 +175,7 @@ func (v *visit) changeIntegration(done string, change func(*wire.NewIntegration)
 	if n.ClientSecret != "" && len(saved.Warnings) > 0 {
 		v.notice = notices[done]
 		v.warnings = saved.Warnings
-		v.r.PostForm.Del("secret") // The page repeats only a secret that was refused.
+		v.unsaved = ""
 		return v.integration()
 	}
 	return v.back("/ui/integrations/"+url.PathEscape(id), done)

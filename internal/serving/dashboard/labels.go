@@ -13,27 +13,6 @@ import (
 	"github.com/grantd/grantd/wire"
 )
 
-// notices say what was done, on the page after a change.
-var notices = map[string]string{
-	"renamed":           "The name is saved.",
-	"refreshed":         "The account has a new token.",
-	"described":         "grantd has asked the provider whose this account is.",
-	"integration-saved": "The integration is saved.",
-	"resumed":           "The pause has ended. grantd refreshes the integration's accounts again.",
-	"released":          "The refreshes are released.",
-	"webhook-saved":     "The webhook is saved. Send a test to see whether it works.",
-	"disconnected":      "The account is disconnected. Its credentials are destroyed.",
-	"secret":            "The new secret is in use.",
-	"branding":          "Customers see the new look from now on.",
-	"replayed":          "The deliveries are on their way again.",
-	"more":              "The first deliveries are on their way again. Some are left: send them when these have arrived.",
-	"nothing":           "There was nothing to send again.",
-	"enabled":           "The webhook is enabled. Send a test to see whether it works.",
-	"disabled":          "The webhook is disabled. It gets nothing.",
-	"webhook":           "The webhook is deleted.",
-	"key":               "The key is deleted. It stops working at once.",
-}
-
 // codeLabel turns a code, such as a state, into a label.
 func codeLabel(code string) string { return strings.ReplaceAll(code, "_", " ") }
 

@@ -64,9 +64,25 @@ func (v *visit) putLogo(id string) error {
 	return err
 }
 
+// acceptLogoChange reports whether the stored logo is the one that the person has seen. If not, it answers the request.
+func (v *visit) acceptLogoChange(id string) (bool, error) {
+	in, err := v.api().Integration(v.r.Context(), id)
+	if err != nil {
+		return false, err
+	}
+	if v.acceptEdit("logo", partOf(in, "logo")) {
+		return true, nil
+	}
+	v.faults[logoField.Name] = "Somebody else has changed the logo. To replace it, choose your file again."
+	return false, v.integration()
+}
+
 // uploadLogo answers POST /ui/integrations/{id}/logo.
 func (v *visit) uploadLogo() error {
 	id := v.r.PathValue("id")
+	if ok, err := v.acceptLogoChange(id); !ok {
+		return err
+	}
 	err := v.putLogo(id)
 	if err == nil {
 		return v.back(integrationPath(id), "branding")
@@ -80,6 +96,9 @@ func (v *visit) uploadLogo() error {
 // removeLogo answers POST /ui/integrations/{id}/logo/remove.
 func (v *visit) removeLogo() error {
 	id := v.r.PathValue("id")
+	if ok, err := v.acceptLogoChange(id); !ok {
+		return err
+	}
 	if _, err := v.api().DeleteLogo(v.r.Context(), id); err != nil {
 		return err
 	}

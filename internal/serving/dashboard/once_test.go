@@ -45,7 +45,9 @@ func TestNoFormActsTwice(t *testing.T) {
 		t.Run(pattern, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				w, p := worldWithWebhook(t)
+				addUnusedIntegration(t, w)
 				path := strings.NewReplacer(
+					"integrations/{id}/delete", "integrations/unused/delete",
 					"integrations/{id}", "integrations/github", "keys/{id}", "keys/"+strings.Split(apitest.AcmeKey, "_")[1],
 					"{tenant}", "acme", "{account}", "gh", "{id}", "app", "{action}", "refresh", "connected", "connected?account=acme/gh",
 				).Replace(pattern)

@@ -88,9 +88,6 @@ func (v *visit) frame(page, title string, body any) frame {
 	if f.Key == "" {
 		f.Key = v.key.ID
 	}
-	if f.Notice == "" {
-		f.Notice = notices[v.value("done")]
-	}
 	return f
 }
 

@@ -68,9 +68,14 @@ func (d *Dashboard) session(r *http.Request) (_ session, key *access.Key, ok boo
 	return session{}, nil, false
 }
 
+// sessionScopes returns the scopes in which a browser may have the cookies of a session.
+func (d *Dashboard) sessionScopes() []cookieScope {
+	return []cookieScope{d.publicScope(), {secure: true}, {}}
+}
+
 // presentedSessions returns the unexpired sessions in the cookies of a request.
 func (d *Dashboard) presentedSessions(r *http.Request) (all []session) {
-	for _, scope := range []cookieScope{d.publicScope(), {secure: true}, {}} {
+	for _, scope := range d.sessionScopes() {
 		for _, c := range r.CookiesNamed(scope.name(sessionCookie)) {
 			var s session
 			if d.open(r.Context(), sessionLabel, c.Value, &s) && time.Now().Unix() < s.Ends {
@@ -110,6 +115,7 @@ func (d *Dashboard) signedIn(page func(*visit) error) http.Handler {
 			return
 		}
 		v := &visit{d: d, w: w, r: r, key: key, session: s}
+		v.notice = v.takeNotice()
 		if err := v.checkForm(); err != nil {
 			v.fail(err)
 			return

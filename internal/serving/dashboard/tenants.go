@@ -70,6 +70,7 @@ func (v *visit) findTenants(f client.TenantFilter) (wire.TenantList, error) {
 type tenantBody struct {
 	wire.Tenant
 	Path       string
+	NameForm   editForm
 	Count      wire.TenantAccounts
 	Total      int            // accounts in any state
 	Accounts   []wire.Account // some of them, those that need reauth first
@@ -144,6 +145,7 @@ func (v *visit) tenant() error {
 		return err
 	}
 	b.summarise(accounts)
+	b.NameForm = v.editForm("name", url.Values{"name": {t.Name}})
 	name := v.nameTenant(id)
 	v.subtitle = name.ID
 	return v.show("tenant", name.Name, b)
@@ -225,6 +227,13 @@ func rankOf(b bool) int {
 // renameTenant answers POST /ui/tenants/{tenant}/name.
 func (v *visit) renameTenant() error {
 	id := v.r.PathValue("tenant")
+	t, err := v.api().Tenant(v.r.Context(), id)
+	if err != nil && client.CodeOf(err) != wire.CodeNotFound {
+		return err
+	}
+	if !v.acceptEdit("name", url.Values{"name": {t.Name}}) {
+		return v.tenant()
+	}
 	if _, err := v.api().PutTenant(v.r.Context(), id, wire.NewTenant{Name: v.r.PostForm.Get("name")}); err != nil {
 		v.refuse(err)
 		return v.tenant()

@@ -40,6 +40,8 @@ type visit struct {
 	// HTTP for that; 0: nothing is.
 	faults map[string]string
 	code   int
+	// unsaved names the form whose input the page shows in place of the stored values. See [visit.editForm].
+	unsaved string
 	// upload is the file of a form that has one, see readUpload.
 	upload []byte
 	// acted is set when a form may have had an effect. result is the page of what the form has made, if that
@@ -201,15 +203,6 @@ func (v *visit) can(permission string) bool { return v.key.Can(permission) }
 
 // operates reports whether the key may see what concerns all tenants.
 func (v *visit) operates() bool { return v.can(wire.PermAdmin) && v.key.EveryTenant() }
-
-// back redirects to a page after a change. done names a text of [notices].
-func (v *visit) back(path, done string) error {
-	if done != "" {
-		path += "?done=" + done
-	}
-	v.d.redirect(v.w, path)
-	return nil
-}
 
 // value returns a parameter of the address without blanks around it.
 func (v *visit) value(name string) string { return clean.Text(v.r.URL.Query().Get(name)) }

@@ -2,6 +2,7 @@ package dashboard
 
 import (
 	"cmp"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -24,6 +25,7 @@ type webhookForm struct {
 	Events                        []string
 	New, AsksTenant, Disabled     bool
 	Action, Back                  string
+	Basis                         string // see [editForm]
 }
 
 // Types returns the types of events that can be chosen one by one.
@@ -31,6 +33,10 @@ func (webhookForm) Types() []string { return eventsBody{}.Types() }
 
 // Has reports whether a type of events is chosen.
 func (f webhookForm) Has(eventType string) bool { return slices.Contains(f.Events, eventType) }
+
+func (f webhookForm) values() url.Values {
+	return url.Values{"url": {f.URL}, "event": f.Events, "integrations": {f.Integrations}}
+}
 
 // splitList splits what a person has typed at blanks and commas. It returns nil for no names.
 func splitList(text string) []string {
@@ -89,6 +95,7 @@ func (v *visit) storedWebhookForm() (webhookForm, error) {
 	if !slices.Contains(w.Integrations, wire.All) {
 		f.Integrations = strings.Join(w.Integrations, " ")
 	}
+	f.Basis = basisOf(f.values())
 	return f, err
 }
 
@@ -101,13 +108,17 @@ func (v *visit) editWebhook() error {
 	return v.showWebhookForm(f)
 }
 
-// saveWebhook answers POST /ui/webhooks/{tenant}/{id}/edit. It also enables the webhook.
+// saveWebhook answers POST /ui/webhooks/{tenant}/{id}/edit. Only its button "enable" enables a disabled webhook.
 func (v *visit) saveWebhook() error {
 	f, err := v.storedWebhookForm()
 	if err != nil {
 		return err
 	}
+	isCurrent := v.acceptEdit("webhook", f.values())
 	f = v.typedWebhook(f)
+	if !isCurrent {
+		return v.showWebhookForm(f)
+	}
 	saved, ok := v.putWebhook(f)
 	switch {
 	case !ok:
@@ -115,6 +126,8 @@ func (v *visit) saveWebhook() error {
 	case len(saved.Warnings) > 0:
 		v.notice = "The webhook is saved. " + strings.Join(saved.Warnings, " ")
 		return v.webhook()
+	case !saved.Enabled:
+		return v.back(f.Back, "webhook-saved-disabled")
 	}
 	return v.back(f.Back, "webhook-saved")
 }
@@ -126,13 +139,16 @@ func (v *visit) typedWebhook(f webhookForm) webhookForm {
 	return f
 }
 
-// putWebhook stores an enabled webhook. If that is refused, it notes why for the form.
+// putWebhook stores a webhook. If that is refused, it notes why for the form.
 func (v *visit) putWebhook(f webhookForm) (_ wire.WebhookWithSecret, ok bool) {
 	if len(f.Events) == 0 {
 		v.fault(field{Name: "event", Label: "Events"}, "Choose at least one kind of event.")
 		return wire.WebhookWithSecret{}, false
 	}
-	w, err := v.api().PutWebhook(v.r.Context(), f.ID, wire.NewWebhook{URL: f.URL, Events: f.Events, Tenant: cmp.Or(f.Tenant, v.key.Tenant), Integrations: splitList(f.Integrations)})
+	enabled := !f.Disabled || v.r.PostForm.Has("enable")
+	w, err := v.api().PutWebhook(v.r.Context(), f.ID, wire.NewWebhook{
+		URL: f.URL, Events: f.Events, Tenant: cmp.Or(f.Tenant, v.key.Tenant), Integrations: splitList(f.Integrations), Enabled: &enabled,
+	})
 	if err != nil {
 		v.refuse(err)
 		if _, reason := explain(err); v.faults["url"] != "" {

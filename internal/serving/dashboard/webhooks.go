@@ -2,6 +2,7 @@ package dashboard
 
 import (
 	"html/template"
+	"net/http"
 	"net/url"
 	"slices"
 	"time"
@@ -201,6 +202,13 @@ func (v *visit) replay() error { return v.send(wire.Replay{Delivery: v.r.PostFor
 func (v *visit) sendAll() error { return v.send(wire.Replay{Pending: true, Parked: true}) }
 
 func (v *visit) send(selection wire.Replay) error {
+	w, err := v.api().Webhook(v.r.Context(), v.hook())
+	if err != nil {
+		return err
+	}
+	if !w.Enabled {
+		return v.webhookRefused(&problem{http.StatusConflict, "Nothing was sent, because the webhook is disabled. Enable it first."})
+	}
 	sent, err := v.api().Replay(v.r.Context(), v.hook(), selection)
 	switch {
 	case err != nil:

@@ -64,7 +64,7 @@ func TestOperatorBringsAWebhookBack(t *testing.T) {
 		if rec := p.Post(path+"/edit", "url", "no address", "event", "*"); rec.Code != 400 || !strings.Contains(rec.Body.String(), `value="no address"`) || !strings.Contains(rec.Body.String(), `id="fault-url"`) {
 			t.Errorf("a wrong URL: %s", apitest.TextOf(rec))
 		}
-		p.Post(path+"/edit", "url", "https://app.example/new", "event", "integrated_account:created", "integrations", "github")
+		p.Post(path+"/edit", "url", "https://app.example/new", "event", "integrated_account:created", "integrations", "github", "enable", "yes")
 		spec.URL = "https://app.example/new"
 		if now, _ := w.Registry.Webhooks.Webhook(tenant, id); !reflect.DeepEqual(now.Spec, spec) || now.Reason != "" {
 			t.Errorf("it is %+v, want %+v", now, spec)

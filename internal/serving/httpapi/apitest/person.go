@@ -21,6 +21,8 @@ type Person struct {
 	Cookie   *http.Cookie
 	Token    string // of the last page
 	SignedIn *httptest.ResponseRecorder
+
+	notice *http.Cookie // lets the page after a change show its notice
 }
 
 // SignIn signs a person in with an API key.
@@ -44,8 +46,16 @@ func (p *Person) Do(r *http.Request) *httptest.ResponseRecorder {
 	if p.Cookie != nil {
 		r.AddCookie(p.Cookie)
 	}
+	if p.notice != nil && p.notice.MaxAge > 0 {
+		r.AddCookie(p.notice)
+	}
 	rec := httptest.NewRecorder()
 	p.Handler.ServeHTTP(rec, r)
+	for _, c := range rec.Result().Cookies() {
+		if strings.HasSuffix(c.Name, "grantd-notice") {
+			p.notice = c
+		}
+	}
 	if found := tokenField.FindStringSubmatch(rec.Body.String()); found != nil {
 		p.Token = found[1]
 	}

@@ -1,0 +1,21 @@
+package dashboard
+
+import "github.com/grantd/grantd/wire"
+
+// deleteIntegration answers /ui/integrations/{id}/delete. It asks first.
+func (v *visit) deleteIntegration() error {
+	in, err := v.integrationToChange()
+	if err != nil {
+		return err
+	}
+	text := "Its settings and secrets are deleted for good. That is refused while one of its accounts is connected." +
+		v.effectsOfDeleting(wire.SetupIntegrations, in.ID)
+	if sure, err := v.sure("Delete the integration "+in.ID+"?", text, "Delete", integrationPath(in.ID)); !sure {
+		return err
+	}
+	if err := v.api().DeleteIntegration(v.r.Context(), in.ID); err != nil {
+		v.refuse(err)
+		return v.integration()
+	}
+	return v.back("/ui/integrations", "integration-deleted")
+}
