@@ -38,6 +38,16 @@ type AuditEntry struct {
 	// The narrow token that was taken, or to which the key of a proxied request is limited, such as
 	// `scope=read`. It is cut off after 512 bytes.
 	Narrowing string `json:"narrowing,omitempty"`
+	// The tool that an agent called, as its server names it. `(unknown)` stands for names that do not exist.
+	Tool string `json:"tool,omitempty"`
+	// The HTTP method with which an agent called an API.
+	Method string `json:"method,omitempty"`
+	// What became of an agent's call: `succeeded`, `refused` by grantd, `failed`, or `unknown`. It is absent from other
+	// entries.
+	Outcome string `json:"outcome,omitempty"`
+	// The number of equal calls that the entry stands for. The first call has an entry of its own, and repeats get one
+	// each minute.
+	Calls int `json:"calls,omitempty"`
 	// The number of entries that the node could not store. An entry with this field has no request.
 	Lost int `json:"lost,omitempty"`
 }

@@ -135,6 +135,9 @@ func (a auditLogs) Pace(deadline context.Context, step func()) {
 // Took implements httpapi.Audit.
 func (a auditLogs) Took(e audit.Entry, id audit.Identity) { a.core.Audit.Took(e, id) }
 
+// Called implements httpapi.Audit.
+func (a auditLogs) Called(call audit.Call) { a.core.Audit.Called(call) }
+
 // Record implements httpapi.Audit.
 func (a auditLogs) Record(e audit.Entry) { a.core.Audit.Record(e) }
 

@@ -46,7 +46,7 @@ var suites = []*suite{
 		name: "simulations", about: "nodes and clusters in virtual time, with fixed seeds", quick: true,
 		env: lessGarbageCollection, flags: oneProcessor,
 		tests: []pattern{
-			"actors", "internal/node", "tests/sim", "actors/scenarios", "internal/connect/scenarios", "internal/operations/fencing/scenarios", "internal/registry/scenarios",
+			"actors", "internal/node", "tests/sim", "actors/scenarios", "internal/connect/scenarios", "internal/operations/fencing/scenarios", "internal/registry/scenarios", "internal/serving/mcpgateway/scenarios",
 			"cluster/consensus", "tests/behaviour", "internal/connect/exchange", "internal/activity/events/scenarios", "cluster/placement", "tests/ageing",
 		},
 	},

@@ -389,6 +389,14 @@ export type AuditEntry = {
   key_version?: number
   /** The narrow token that was taken, or to which the key of a proxied request is limited, such as `scope=read`. It is cut off after 512 bytes. */
   narrowing?: string
+  /** The tool that an agent called, as its server names it. `(unknown)` stands for names that do not exist. */
+  tool?: string
+  /** The HTTP method with which an agent called an API. */
+  method?: string
+  /** What became of an agent's call: `succeeded`, `refused` by grantd, `failed`, or `unknown`. It is absent from other entries. */
+  outcome?: string
+  /** The number of equal calls that the entry stands for. The first call has an entry of its own, and repeats get one each minute. */
+  calls?: number
   /** The number of entries that the node could not store. An entry with this field has no request. */
   lost?: number
 }

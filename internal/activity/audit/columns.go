@@ -2,6 +2,7 @@ package audit
 
 import (
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/klauspost/compress/zstd"
@@ -10,7 +11,9 @@ import (
 
 const (
 	// recordColumns is the number of columns for the fields of a record, and entryColumns that for those of an entry.
-	recordColumns, entryColumns = 5, 18
+	recordColumns, entryColumns = 5, 22
+	// callColumns are the last of an entry. A block lacks them unless it has the call of an agent.
+	callColumns = 4
 	// maxColumnBytes bounds the columns of a block before compression.
 	maxColumnBytes = 8 << 20
 )
@@ -21,6 +24,8 @@ type columns struct {
 	data    [recordColumns + entryColumns][]byte
 	reading bool
 	failed  bool // a column has ended early
+
+	lacksCalls bool // see callColumns
 
 	next     int                                  // the column of the next value
 	lastText [recordColumns + entryColumns]string // saves an allocation for each repeated value
@@ -62,6 +67,25 @@ func (c *columns) entry(e *Entry, recordAt time.Time) {
 	number(c, &e.Accounts, 0)
 	number(c, &e.KeyVersion, 0)
 	number(c, &e.Lost, 0)
+	if c.lacksCalls {
+		return
+	}
+	c.text(&e.Tool)
+	c.text(&e.Method)
+	c.text(&e.Outcome)
+	number(c, &e.Calls, 0)
+}
+
+// stored returns the columns that the block has.
+func (c *columns) stored() [][]byte {
+	if c.lacksCalls {
+		return c.data[:len(c.data)-callColumns]
+	}
+	return c.data[:]
+}
+
+func hasCalls(r Record) bool {
+	return slices.ContainsFunc(r.Entries, func(e Entry) bool { return e.Outcome != "" })
 }
 
 // advance returns the column of the next value.
@@ -114,6 +138,7 @@ func (c *columns) text(s *string) {
 // appendColumns appends a Zstandard frame for each column, so that each gets a code of its own.
 func appendColumns(b []byte, records []Record) ([]byte, error) {
 	c := newColumns()
+	c.lacksCalls = !slices.ContainsFunc(records, hasCalls)
 	for i := range records {
 		c.record(&records[i])
 	}
@@ -122,7 +147,7 @@ func appendColumns(b []byte, records []Record) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, column := range c.data {
+	for _, column := range c.stored() {
 		b = encoder.EncodeAll(protowire.AppendBytes(nil, column), b)
 	}
 	return b, encoder.Close()
@@ -142,6 +167,10 @@ func readColumns(compressed []byte, count uint64) ([]Record, error) {
 	c := newColumns()
 	c.reading = true
 	for i := range c.data {
+		if i == len(c.data)-callColumns && len(rest) == 0 {
+			c.lacksCalls = true
+			break
+		}
 		var length int
 		c.data[i], length = protowire.ConsumeBytes(rest)
 		c.consume(&rest, length)

@@ -6,6 +6,7 @@
 //
 //	entry.go      what an entry says
 //	recorder.go   gathers entries, and leaves out repetitions
+//	calls.go      counts the repeated calls of agents
 //	log.go        appends records to a shard's log
 //	removal.go    removes old records, and says from when a log is complete
 //	chain.go      the records as they are stored, and how they are checked

@@ -42,6 +42,13 @@ type Entry struct {
 	// Narrowing describes the narrow token that was taken, or to which the key of a proxied request is limited.
 	Narrowing string `json:"narrowing,omitempty"`
 
+	// Outcome is set in the entries about an agent's calls, see [Recorder.Called]. They name a tool, an HTTP method or
+	// both. Calls is how many equal calls the entry stands for.
+	Tool    string `json:"tool,omitempty"`
+	Method  string `json:"method,omitempty"`
+	Outcome string `json:"outcome,omitempty"`
+	Calls   int    `json:"calls,omitempty"`
+
 	// Lost is how many entries a node could not keep before this one. Such an entry has no
 	// request.
 	Lost int `json:"lost,omitempty"`

@@ -59,6 +59,7 @@ type RecorderConfig struct {
 type Recorder struct {
 	cfg     RecorderConfig
 	taken   recentReads
+	calls   callCounters
 	pending atomic.Int64 // entries that wait
 	untold  atomic.Int64 // lost since the last entry that says so
 	lost    atomic.Int64
@@ -247,6 +248,7 @@ func (r *Recorder) Stop(ctx context.Context) {
 	if r == nil {
 		return
 	}
+	r.flushCounts()
 	r.mu.Lock()
 	if !r.closed {
 		r.closed = true

@@ -34,7 +34,7 @@ type accountBody struct {
 	// Describable is set if the provider can be asked whose the account is. OmitsNames is the integration's omit_names.
 	Describable, OmitsNames bool
 
-	MayLink, MayRefresh, MayWrite bool
+	MayLink, MayRefresh, MayWrite, MayAudit bool
 }
 
 // madeLink is a link that was just made for an account.
@@ -120,6 +120,7 @@ func (v *visit) showAccount(code int, link *madeLink) error {
 		Link: link, LastUse: usetext.LastDay(a.Use), Scopes: scopesOf(a), Older: history.NextCursor,
 		Connections: connectionsOf(a.ConnectionLog), ConnectionCoverage: connectiontext.Coverage(a.ConnectionLog, dayAndTime),
 		MayLink: v.can(wire.PermLinksCreate), MayRefresh: v.can(wire.PermTokensRead) || v.can(wire.PermAccountsWrite), MayWrite: v.can(wire.PermAccountsWrite),
+		MayAudit: v.readsAudit(),
 	}
 	if v.key.User != "" && a.User == "" { // a user cannot change a shared account
 		b.MayLink, b.MayWrite = false, false

@@ -60,7 +60,12 @@ func (b auditBody) Caller(id string) shownName {
 }
 
 // Deed says what an entry's request did.
-func (auditBody) Deed(e wire.AuditEntry) string { return deedOf(e.Request) }
+func (auditBody) Deed(e wire.AuditEntry) string {
+	if e.Outcome != "" {
+		return describeCall(e)
+	}
+	return deedOf(e.Request)
+}
 
 // ByNode reports whether a node has made an entry without a request.
 func (auditBody) ByNode(e wire.AuditEntry) bool { return nodeDeeds[e.Request] != "" }

@@ -1,6 +1,7 @@
 package dashboard
 
 import (
+	"strconv"
 	"strings"
 
 	"github.com/grantd/grantd/internal/activity/audit"
@@ -109,6 +110,26 @@ func deedOf(request string) string {
 		return "Signed in"
 	}
 	return request
+}
+
+// describeCall says what an agent has called, how often, and with which outcome.
+func describeCall(e wire.AuditEntry) string {
+	text := "Sent " + e.Method
+	switch {
+	case e.Tool == wire.UnknownTool:
+		text = "Called an unknown tool"
+	case e.Tool != "" && e.Method != "":
+		text += " with the tool " + e.Tool
+	case e.Tool != "":
+		text = "Called the tool " + strconv.Quote(e.Tool)
+	}
+	if e.Calls > 1 {
+		text += " " + strconv.Itoa(e.Calls) + " times"
+	}
+	if e.Outcome == wire.OutcomeUnknown {
+		return text + ": outcome unknown"
+	}
+	return text + ": " + e.Outcome
 }
 
 // callerNames are the API keys that a visitor may see, by their ids.

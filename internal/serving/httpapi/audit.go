@@ -19,9 +19,10 @@ import (
 
 // Audit is the audit log of the whole cluster. Methods may be called concurrently.
 type Audit interface {
-	// Took records that a caller took a credential, and Record that a caller changed something.
-	// They do not block.
+	// Took records that a caller took a credential, Called that an agent made a call, and Record that a caller changed
+	// something. They do not block.
 	Took(audit.Entry, audit.Identity)
+	Called(audit.Call)
 	Record(audit.Entry)
 	// Entries calls fn with the entries from since to until, in order, until fn fails. It returns the time from
 	// which the log is complete.

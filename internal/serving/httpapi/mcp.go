@@ -61,6 +61,8 @@ func (c mcpCaller) Link(ctx context.Context, ref model.Ref, integration string, 
 
 func (c mcpCaller) Used(ref model.Ref) { c.req.took(ref, 0) }
 
+func (c mcpCaller) Called(call mcpgateway.ToolCall) { c.req.called(call) }
+
 func (c mcpCaller) Explain(err error) wire.Problem {
 	p := problemOf(err)
 	if p.status == http.StatusInternalServerError && c.req.r.Context().Err() == nil {

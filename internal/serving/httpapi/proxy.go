@@ -29,7 +29,7 @@ func (a *api) forward(req *request) error {
 	r = r.WithContext(proxy.WithOrigin(r.Context(), callOrigin{req}))
 	account, path := splitAPIPath(r.URL.EscapedPath())
 	call := proxy.Call{Key: req.key, Ref: ref, Path: path, ProxyBaseURL: baseURL + strings.TrimSuffix(account, "/")}
-	pass := func() error {
+	pass := func(w http.ResponseWriter) error {
 		if err := req.checkScope(ref); err != nil {
 			return err
 		}
@@ -46,7 +46,7 @@ func (a *api) forward(req *request) error {
 	if isMCP(r) {
 		return a.Gateway.ServeAccount(w, r, mcpCaller{req}, call, pass)
 	}
-	return pass()
+	return pass(w)
 }
 
 // callOrigin implements proxy.Origin.

@@ -39,6 +39,8 @@ type request struct {
 	receivedURL *url.URL                   // with the base path
 	isForwarded bool                       // another node answers, counts and logs the request
 
+	isCallAudited bool // see auditingAgents
+
 	span   trace.Span // nil: the request is not traced
 	route  *route     // nil: no path matched
 	status int        // 0: not answered yet

@@ -85,8 +85,8 @@ func (a *api) routes() []*route {
 		{method: "POST", path: "/v1/accounts:device", audit: true, outside: true, handle: a.createDevice},
 		{method: "GET", path: "/v1/accounts:device/{id}", handle: a.getDevice},
 
-		{method: anyMethod, path: "/v1/proxy/{tenant}/{account}", outside: true, handle: offeringLink(a.forward)},
-		{method: anyMethod, path: "/v1/proxy/{tenant}/{account}/{path...}", outside: true, handle: offeringLink(a.forward)},
+		{method: anyMethod, path: "/v1/proxy/{tenant}/{account}", outside: true, handle: auditingAgents(offeringLink(a.forward))},
+		{method: anyMethod, path: "/v1/proxy/{tenant}/{account}/{path...}", outside: true, handle: auditingAgents(offeringLink(a.forward))},
 
 		{method: "POST", path: mcpPath, outside: true, handle: a.serveMCP},
 		{method: "GET", path: mcpPath, outside: true, handle: a.serveMCP},

@@ -14,8 +14,9 @@ import (
 // which hands the request to the account's server unchanged. The gateway answers itself if the account
 // is not connected, and afterwards for as long as the client depends on what the gateway reported to it.
 // After an error nothing has been written.
-func (g *Gateway) ServeAccount(w http.ResponseWriter, r *http.Request, caller Caller, call proxy.Call, pass func() error) error {
+func (g *Gateway) ServeAccount(w http.ResponseWriter, r *http.Request, caller Caller, call proxy.Call, pass func(http.ResponseWriter) error) error {
 	x := g.newExchange(w, r, caller)
+	defer x.audit()
 	x.account = &address{direct: true, ref: call.Ref, path: call.Path, query: proxy.WithoutKey(r.URL.RawQuery, r.Header), base: r.Header.Get(proxy.HeaderBaseURL)}
 	var refused *rpcError
 	if r.Method == http.MethodPost {
@@ -24,11 +25,11 @@ func (g *Gateway) ServeAccount(w http.ResponseWriter, r *http.Request, caller Ca
 			return err
 		}
 		if !complete {
-			return x.passLong(pass)
+			return x.passLong(w, pass)
 		}
 		refused = x.parse(body)
 		if x.message.JSONRPC != "2.0" {
-			return pass() // Other APIs are called with the same headers.
+			return pass(w) // Other APIs are called with the same headers.
 		}
 	}
 	if refused != nil && x.session != "" {
@@ -39,7 +40,7 @@ func (g *Gateway) ServeAccount(w http.ResponseWriter, r *http.Request, caller Ca
 		x.serve()
 		return nil
 	}
-	err := pass()
+	err := x.passAudited(w, pass)
 	switch {
 	case err == nil:
 		return nil
@@ -93,8 +94,8 @@ func (x *exchange) speaksMCP() bool {
 
 // passLong passes on a message that is too long to read. The gateway does not know its id, so it can
 // only refuse the message as a whole.
-func (x *exchange) passLong(pass func() error) error {
-	err := pass()
+func (x *exchange) passLong(w http.ResponseWriter, pass func(http.ResponseWriter) error) error {
+	err := pass(w)
 	if !isConflict(err) || !x.speaksMCP() {
 		return err
 	}

@@ -13,7 +13,13 @@ import (
 )
 
 // callTool answers tools/call.
-func (x *exchange) callTool(ctx context.Context) (object, error) {
+func (x *exchange) callTool(ctx context.Context) (result object, err error) {
+	x.called = ToolCall{Tool: wire.UnknownTool}
+	defer func() {
+		if x.called.Outcome == "" {
+			x.called.Outcome = x.outcomeOfAnswer(result, err)
+		}
+	}()
 	name, arguments := x.message.Params.text("name"), x.message.Params["arguments"]
 	if name == toolCall {
 		return x.callByName(ctx, arguments)
@@ -29,8 +35,10 @@ func (x *exchange) call(ctx context.Context, name string, arguments json.RawMess
 	}
 	switch name {
 	case toolSearch:
+		x.called.setTool(name)
 		return x.searchTools(ctx, all, arguments), nil
 	case toolListConnections:
+		x.called.setTool(name)
 		return x.listConnections(ctx, all, arguments), nil
 	}
 	for _, c := range all {
@@ -40,12 +48,16 @@ func (x *exchange) call(ctx context.Context, name string, arguments json.RawMess
 			return x.failedCall(ctx, c, c.nameErr, outcomeNotRun)
 		}
 		if name == toolConnect+c.name {
+			x.called.setAccount(c)
+			x.called.setTool(name)
 			return x.whenConnected(ctx, c, x.reportConnected)
 		}
 		rest, ok := strings.CutPrefix(name, c.prefix)
 		if !ok || rest == "" {
 			continue
 		}
+		x.called.setAccount(c)
+		x.called.setUnverifiedTool(rest)
 		// A shortened name says too little for the policy. The server's list decides about it.
 		if err := x.key.CheckTool(rest); err != nil && x.key.HasPolicy() && c.integration.MCP != nil && !endsWithHash.MatchString(rest) {
 			return nil, err
@@ -73,10 +85,12 @@ func (x *exchange) callServer(ctx context.Context, c *connection, name string, a
 		case err != nil:
 			return x.failedCall(ctx, c, err, outcomeNotRun)
 		case t == nil:
+			x.called.setTool(wire.UnknownTool)
 			return nil, unknownTool(name)
 		case t.defect != "":
 			return nil, &problem{Code: wire.CodeNotFound, Detail: t.problem().Detail}
 		}
+		x.called.setTool(t.name)
 		if mismatch := x.checkParameters(t, arguments); mismatch != nil && fresh {
 			return nil, mismatch
 		} else if mismatch != nil {
@@ -84,8 +98,12 @@ func (x *exchange) callServer(ctx context.Context, c *connection, name string, a
 		}
 		req := x.serverRequest(t, arguments)
 		result, err := x.resultFor(ctx, u, req)
-		if _, forClient := errors.AsType[*rpcError](err); err == nil || forClient {
-			return result, err
+		if err == nil {
+			x.called.Outcome = outcomeOfResult(result)
+			return result, nil
+		}
+		if _, forClient := errors.AsType[*rpcError](err); forClient {
+			return nil, err
 		}
 		s, _ := u.session.last()
 		switch refused, ok := errors.AsType[*refusal](err); {

@@ -56,11 +56,13 @@ func (x *exchange) whenConnected(ctx context.Context, c *connection, fn func(con
 	repeated := x.message.Params.text("requestState") == stateConnecting
 	if repeated {
 		if action := x.message.Params.child("inputResponses").child(inputConnect).text("action"); action == "decline" || action == "cancel" {
+			x.called.Outcome = wire.OutcomeFailed
 			return errorResult("The user chose not to connect "+c.title()+", so the tool was not called.", c.problem()), nil
 		}
 		x.awaitConsent(ctx, c)
 	}
 	if c.connected() {
+		x.called.setAccount(c) // It may have been connected during the wait.
 		result, err := fn(ctx, c)
 		if refusal, ok := errors.AsType[*model.NarrowRefusal](err); ok {
 			return x.reportNarrowRefusal(ctx, c, refusal), nil
@@ -70,6 +72,7 @@ func (x *exchange) whenConnected(ctx context.Context, c *connection, fn func(con
 		}
 		x.reread(ctx, c)
 	}
+	x.called.Outcome = wire.OutcomeFailed
 	if c.incident() != "" {
 		return x.reportIncident(ctx, c), nil
 	}

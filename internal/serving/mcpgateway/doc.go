@@ -24,6 +24,7 @@
 //	names.go         the names of connections and tools
 //	list.go          tools/list
 //	call.go          tools/call
+//	audit.go         what the audit log says about a call
 //	result.go        a server's result, error and progress, as the client may get them
 //	failure.go       the result of a failed call, and whether it may have been carried out
 //	scopes.go        the link or the advice for a scope that a server demands

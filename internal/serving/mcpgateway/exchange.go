@@ -50,6 +50,8 @@ type exchange struct {
 	message message // is zero unless the request is a POST
 	modern  bool
 	session string // is empty unless the client has a session of the gateway
+	// called is filled in while the request calls a tool.
+	called ToolCall
 }
 
 func (g *Gateway) newExchange(w http.ResponseWriter, r *http.Request, caller Caller) *exchange {

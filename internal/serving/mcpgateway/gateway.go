@@ -61,6 +61,8 @@ type Caller interface {
 	Link(ctx context.Context, ref model.Ref, integration string, scopes ...string) (wire.Link, error)
 	// Used records in the audit log that the caller has used the credential of an account.
 	Used(ref model.Ref)
+	// Called records the call of a tool in the audit log.
+	Called(ToolCall)
 	// Explain describes an error in the terms of the HTTP API.
 	Explain(err error) wire.Problem
 }
@@ -141,6 +143,7 @@ type Options struct {
 func (g *Gateway) Serve(w http.ResponseWriter, r *http.Request, caller Caller, o Options) error {
 	x := g.newExchange(w, r, caller)
 	x.options = o
+	defer x.audit()
 	if r.Method == http.MethodPost {
 		body, complete, err := peekBody(r)
 		if err != nil {

@@ -217,6 +217,7 @@ type client struct {
 	deleted          atomic.Bool // The key no longer works.
 	sent             atomic.Int64
 	linkScopes       atomic.Pointer[[]string] // of the last link
+	lastCall         atomic.Pointer[ToolCall] // that was audited
 	session, version string
 }
 
@@ -228,6 +229,8 @@ func (w *world) agent(user string, modern bool) *client {
 func (c *client) Key() *access.Key { return c.key }
 func (c *client) Valid() bool      { return !c.deleted.Load() }
 func (c *client) Used(model.Ref)   {}
+
+func (c *client) Called(call ToolCall) { c.lastCall.Store(&call) }
 
 func (c *client) Connectable() (all []*integration.Integration) {
 	c.w.mu.Lock()
@@ -314,7 +317,7 @@ func (c *client) http(ctx context.Context, method string, body []byte, header ..
 		res.err = c.w.nodes[node].Serve(res.http, r, c, c.options)
 	} else {
 		call := proxy.Call{Key: c.key, Ref: model.Ref{Tenant: "acme", ID: c.account}}
-		res.err = c.w.nodes[node].ServeAccount(res.http, r, c, call, func() error { return c.w.proxies[node].Serve(ctx, res.http, r, call) })
+		res.err = c.w.nodes[node].ServeAccount(res.http, r, c, call, func(w http.ResponseWriter) error { return c.w.proxies[node].Serve(ctx, w, r, call) })
 	}
 	for line := range bytes.Lines(res.http.Body.Bytes()) {
 		if m, ok := decodeMessage(bytes.TrimPrefix(line, []byte("data: "))); ok && m.isResponse() {

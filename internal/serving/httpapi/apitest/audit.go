@@ -31,6 +31,8 @@ type fakeAudit struct {
 
 func (f *fakeAudit) Took(e audit.Entry, _ audit.Identity) { f.Record(e) }
 
+func (f *fakeAudit) Called(call audit.Call) { f.Record(call.Entry) }
+
 func (f *fakeAudit) Record(e audit.Entry) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
