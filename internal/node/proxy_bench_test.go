@@ -39,7 +39,7 @@ func startProxies(b *testing.B, api http.HandlerFunc) proxies {
 		b.Fatal(err)
 	}
 	p := proxy.New(proxy.Config{
-		Accounts: x.core.Actors, Integrations: x.core.Registry.Integrations, OnUse: x.core.LastUse.Note,
+		Accounts: x.core.Actors, Integrations: x.core.Registry.Integrations, OnUse: x.core.LastUse.Note, OnResponse: x.core.metrics.Answered,
 		Outgoing: outgoing.Options{Allow: []outgoing.Exception{{Prefix: netip.MustParsePrefix("127.0.0.1/32")}}},
 	})
 	b.Cleanup(func() { p.Close(b.Context()) })
@@ -82,6 +82,16 @@ func BenchmarkProxyLatency(b *testing.B) {
 	// These include the allocations of the caller and of the API, which run in the same process.
 	b.ReportMetric(testing.AllocsPerRun(1000, func() { p.grantd.get() }), "subject-allocs")
 	b.ReportMetric(testing.AllocsPerRun(1000, func() { p.bare.get() }), "baseline-allocs")
+}
+
+// BenchmarkProxyCall is for counting the allocations and instructions of a call, which a busy machine does not change.
+// They include those of the caller and of the API.
+func BenchmarkProxyCall(b *testing.B) {
+	p := startProxies(b, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, `{"id":1}`) })
+	b.ReportAllocs()
+	for b.Loop() {
+		p.grantd.get()
+	}
 }
 
 // BenchmarkProxyGiB measures a download and an upload of 1 GiB, in MiB per second.
