@@ -1,16 +1,19 @@
 package client
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"net/http"
 	"strings"
+	"time"
 )
 
 // Headers between grantd's proxy and its callers, see docs/reference/proxy-reference.md.
 const (
-	headerBaseURL = "Grantd-Base-Url"
-	headerError   = "Grantd-Error"
+	headerBaseURL       = "Grantd-Base-Url"
+	headerError         = "Grantd-Error"
+	headerRateLimitWait = "Grantd-Rate-Limit-Wait"
 )
 
 // Proxy returns a transport that sends requests to the API of an account, such as
@@ -20,8 +23,20 @@ const (
 //
 // Answers of the API are returned as they are. An error of grantd itself is an [*Error].
 func (c *Client) Proxy(account string) http.RoundTripper {
+	return c.ProxyWith(account, ProxyOptions{})
+}
+
+// ProxyOptions configure [Client.ProxyWith]. The zero value is usable.
+type ProxyOptions struct {
+	// RateLimitWait is the longest time for which grantd waits out the API's rate limit and repeats a refused request.
+	// It is shortened for a request whose context or http.Client would time out earlier. 0: grantd does not wait.
+	RateLimitWait time.Duration
+}
+
+// ProxyWith is [Client.Proxy] with options.
+func (c *Client) ProxyWith(account string, o ProxyOptions) http.RoundTripper {
 	path, err := accountPath(account, "")
-	return &proxied{c: c, path: strings.Replace(path, "/v1/accounts/", "/v1/proxy/", 1), err: err}
+	return &proxied{c: c, path: strings.Replace(path, "/v1/accounts/", "/v1/proxy/", 1), options: o, err: err}
 }
 
 // MCPURL returns the address at which an MCP client finds the tools of all connections of an API key.
@@ -30,9 +45,10 @@ func (c *Client) MCPURL() string { return c.nodes.current() + "/v1/mcp" }
 
 // proxied sends the requests for one account.
 type proxied struct {
-	c    *Client
-	path string
-	err  error // the account's name is wrong
+	c       *Client
+	path    string
+	options ProxyOptions
+	err     error // the account's name is wrong
 }
 
 // RoundTrip implements http.RoundTripper. It does not change req.
@@ -58,6 +74,9 @@ func (p *proxied) RoundTrip(req *http.Request) (*http.Response, error) {
 	if req.URL.Host != "" {
 		own.Header.Set(headerBaseURL, req.URL.Scheme+"://"+req.URL.Host)
 	}
+	if wait := p.rateLimitWait(req.Context()); wait > 0 && own.Header.Get(headerRateLimitWait) == "" {
+		own.Header.Set(headerRateLimitWait, wait.String())
+	}
 	p.c.authorize(own.Header)
 	res, err := p.transport().RoundTrip(own)
 	if err != nil {
@@ -75,6 +94,16 @@ func (p *proxied) RoundTrip(req *http.Request) (*http.Response, error) {
 	err = errorOf(res, answer)
 	p.c.sources.apply(evidenceOfError(accountIn(p.path), err)...)
 	return nil, err
+}
+
+// rateLimitWait leaves a fifth of the caller's time for the answer. After a timeout, the caller would not know whether
+// the request was carried out.
+func (p *proxied) rateLimitWait(ctx context.Context) time.Duration {
+	wait := p.options.RateLimitWait
+	if deadline, ok := ctx.Deadline(); ok {
+		wait = min(wait, time.Until(deadline)/5*4)
+	}
+	return wait.Truncate(time.Millisecond)
 }
 
 func (p *proxied) transport() http.RoundTripper {

@@ -15,7 +15,7 @@ func (core *Core) newProxy(c config.Proxy, reach outgoing.Options, transport htt
 		Outgoing: reach, Transport: transport, Outages: &core.outages, Budget: core.Caches,
 		Limits:     proxy.Limits{Requests: c.MaxRequests, Bytes: int64(c.MaxBytes), AnswerTimeout: c.AnswerTimeout},
 		OnResponse: core.metrics.Answered, OnAreaUsed: core.Usage.Note, OnCredentialAccepted: core.Actors.NoteUse, OnUnreachable: core.noteUnreachable,
-		OnUse: core.LastUse.Note,
+		OnUse: core.LastUse.Note, OnRateLimited: core.metrics.RateLimited, OnWaited: core.metrics.Waited,
 	})
 	core.forgetDeleted(p)
 	return p

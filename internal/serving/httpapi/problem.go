@@ -21,6 +21,7 @@ import (
 	"github.com/grantd/grantd/internal/registry/offboarding"
 	"github.com/grantd/grantd/internal/registry/withdrawn"
 	"github.com/grantd/grantd/internal/serving/proxy"
+	"github.com/grantd/grantd/internal/serving/proxy/ratelimit"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -156,6 +157,7 @@ var sentinels = []sentinel{
 	{proxy.ErrTooMany,
 		kindTooMany,
 		"This account has too many proxied requests under way on this node. Try again when some have finished. An operator can raise proxy.max_requests and proxy.max_bytes."},
+	{ratelimit.ErrLimited, kindTooMany, ""},
 	{proxy.ErrTooLarge, kindTooLarge, ""},
 	{proxy.ErrTimeout,
 		kind{wire.CodeAPITimeout, http.StatusGatewayTimeout, "The provider's API did not answer in time", 0},
@@ -270,6 +272,9 @@ func fromSentinel(row *sentinel, err error) *problem {
 	}
 	if failed, ok := errors.AsType[*proxy.ConnectError](err); ok {
 		p.detail = connectDetail(failed)
+	}
+	if limited, ok := errors.AsType[*ratelimit.LimitedError](err); ok {
+		p.retry = max(p.retry, limited.RetryAfter)
 	}
 	if failure, ok := errors.AsType[*model.ExchangeFailure](err); ok {
 		p.reason, p.detail = failure.Reason, failure.Detail

@@ -66,7 +66,7 @@ func TestRequestsOfARoleAreSigned(t *testing.T) {
 
 func TestRequestsOfARoleThatCannotBeSignedAreNotSent(t *testing.T) {
 	p := roleProxy(t, func(_ http.ResponseWriter, r *http.Request) { t.Errorf("%s%s was sent", r.Host, r.URL) })
-	p.OnResponse = func(string, int) { t.Error("it counts as a request to the API") }
+	p.OnResponse = func(string, int, time.Duration) { t.Error("it counts as a request to the API") }
 	const bucket = "https://b.s3.amazonaws.com/a"
 	for name, tc := range map[string]struct {
 		call

@@ -2,6 +2,7 @@ package proxy
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -9,6 +10,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/grantd/grantd/internal/model"
 )
@@ -108,6 +110,27 @@ func (b *body) kept() []byte {
 func (b *body) rewind() bool {
 	b.buffered = b.kept()
 	return b.none || b.buffered != nil
+}
+
+// restTimeout bounds the wait for the rest of a body that the API has refused early. The caller of a bidirectional
+// stream sends no more until it has an answer.
+const restTimeout = 2 * time.Second
+
+// awaitRest reads what the caller has not yet sent of a body of unknown length, so that [body.rewind] can succeed.
+func (b *body) awaitRest(ctx context.Context) {
+	if b.recorder == nil || b.recorder.whole.Load() || b.recorder.long.Load() {
+		return
+	}
+	done := make(chan struct{})
+	go func() { // Like the transport's reader, it exits when the caller's body is closed.
+		defer close(done)
+		_, _ = io.CopyN(io.Discard, &bodyReader{recorder: b.recorder}, maxReplayBody+1)
+	}()
+	select {
+	case <-done:
+	case <-time.After(restTimeout):
+	case <-ctx.Done():
+	}
 }
 
 // release stops the reading of the caller's body, which is not allowed once the handler has returned.

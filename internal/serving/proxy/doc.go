@@ -24,6 +24,7 @@
 //	credential.go the credential, which package apiauth puts on the request
 //	facts.go      facts that the address of the API needs, and the account lacks
 //	send.go       the request, repeated once if its token is refused
+//	wait.go       the request, repeated after the API's rate limit, in the queues of package ratelimit
 //	mask.go       secrets that the answer repeats
 //	sendconn.go   connections to APIs that answer early
 //	refusals.go   what the account's actor is told about refused tokens and missing scopes

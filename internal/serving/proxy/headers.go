@@ -13,6 +13,8 @@ import (
 const (
 	// HeaderBaseURL chooses one of several addresses of an API.
 	HeaderBaseURL = "Grantd-Base-Url"
+	// HeaderRateLimitWait gives the longest time for which the caller wants grantd to wait out the API's rate limit.
+	HeaderRateLimitWait = "Grantd-Rate-Limit-Wait"
 	// HeaderError holds the code of an error that is grantd's own and not the API's.
 	HeaderError = "Grantd-Error"
 	// HeaderReplica marks an answer whose credential came from a replica, and so may be outdated.

@@ -39,6 +39,10 @@ func (l Limits) withDefaults() Limits {
 	return l
 }
 
+// maxRateLimitWait leaves time for the API's answer, because load balancers are set to wait a little longer than
+// AnswerTimeout.
+func (l Limits) maxRateLimitWait() time.Duration { return l.AnswerTimeout / 5 * 4 }
+
 // load is what an account has under way.
 type load struct {
 	requests int

@@ -25,7 +25,12 @@ func (p *Proxy) follow(req *http.Request, f *forward, next *model.Token) bool {
 	} else {
 		now, _, err = p.lookUp(req.Context(), f.Ref)
 	}
-	if err != nil || now.integration.ID != f.target.integration.ID {
+	return err == nil && p.retarget(req, f, now)
+}
+
+// retarget is [Proxy.follow] for the account's present target.
+func (p *Proxy) retarget(req *http.Request, f *forward, now *target) bool {
+	if now.integration.ID != f.target.integration.ID {
 		return false
 	}
 	if !maps.Equal(now.organisationHeaders, f.target.organisationHeaders) { // The request was meant for another one.

@@ -23,6 +23,7 @@ import (
 	"github.com/grantd/grantd/internal/providers/profile"
 	"github.com/grantd/grantd/internal/providers/verdict"
 	"github.com/grantd/grantd/internal/registry/access"
+	"github.com/grantd/grantd/internal/serving/proxy/ratelimit"
 	"github.com/grantd/grantd/internal/util/cache"
 	"github.com/grantd/grantd/internal/util/outgoing"
 	"github.com/grantd/grantd/wire"
@@ -93,8 +94,14 @@ type Config struct {
 	// Outages gets the outcome of each call, and knows those of other nodes. It may be nil.
 	Outages *apioutage.Tracker
 	// OnResponse may be nil. It is called once for each request that was meant for an API, with
-	// the integration and the status of the answer; 0: there was no answer.
-	OnResponse func(integration string, status int)
+	// the integration and the status of the answer; 0: there was no answer. latency is how long the API took to begin
+	// that answer.
+	OnResponse func(integration string, status int, latency time.Duration)
+	// OnRateLimited may be nil. It is called each time that an API refuses a request for its rate. waits says that the
+	// request waits for its repeat, so that the caller does not get this answer.
+	OnRateLimited func(integration string, waits bool)
+	// OnWaited may be nil. It is called each time that a request leaves the queue of a rate limit.
+	OnWaited func(integration string, waited time.Duration, gotTurn bool)
 	// OnUse may be nil. It is called for each request that has got the account's credential, before it is sent.
 	OnUse func(model.Ref)
 	// OnAreaUsed may be nil. It is called for each request that an API answered with success, with
@@ -116,6 +123,7 @@ type Proxy struct {
 	targets   *targets
 	loads     loads
 	tallies   *tallies
+	limiter   *ratelimit.Limiter
 
 	closed   context.Context // ends with Close
 	close    context.CancelFunc
@@ -135,6 +143,7 @@ func New(c Config) *Proxy {
 		targets: newTargets(c),
 		loads:   loads{limits: c.Limits, all: make(map[model.Ref]*load)},
 		tallies: newTallies(c.Accounts, c.Integrations, c.Outages),
+		limiter: ratelimit.New(c.Limits.maxRateLimitWait()),
 	}
 	p.closed, p.close = context.WithCancel(context.Background())
 	p.reverse = &httputil.ReverseProxy{ // p is the transport: RoundTrip, in send.go, adds the token
@@ -158,13 +167,14 @@ func newTransport(o outgoing.Options, l Limits) *outgoing.Transport {
 	return t
 }
 
-// Close closes streams and upgraded connections, which would not close by themselves. Other
-// requests under way are finished, and Close waits for them until ctx is done.
+// Close closes streams and upgraded connections, which would not close by themselves, and refuses the requests that
+// wait for a rate limit. Other requests under way are finished, and Close waits for them until ctx is done.
 func (p *Proxy) Close(ctx context.Context) {
 	p.mu.Lock()
 	p.closing = true
 	p.mu.Unlock()
 	p.close()
+	p.limiter.Close()
 	gone := make(chan struct{})
 	go func() {
 		p.inFlight.Wait()
@@ -234,7 +244,7 @@ type forward struct {
 	listsTools bool
 	// lastCallFailed is from the default token, see [model.Token].
 	lastCallFailed bool
-	isKeyRefused   bool // see [Origin]
+	isWithheld     bool // from the API, so that the call has no outcome there
 	isComposed     bool // by grantd, see [Proxy.Do]
 	// isConfined says that the caller's key cannot read the token, and so reaches only what the proxy lets it reach.
 	isConfined bool
@@ -242,8 +252,10 @@ type forward struct {
 	listsOrganisations bool
 	relativePath       string // as the caller has written it
 	watch              watch
+	maxWait            time.Duration // see [HeaderRateLimitWait]
 
 	status   int                // of the API's answer; 0: none yet
+	latency  time.Duration      // until that answer began
 	verdict  verdict.Verdict    // on that answer
 	failure  *model.CallFailure // of the last request to the API; nil: it has not failed
 	onStream func()             // is called when the answer may never finish by itself
@@ -301,12 +313,12 @@ func (p *Proxy) Serve(lookup context.Context, w http.ResponseWriter, r *http.Req
 
 // count reports the answer to a request, and the area that was used.
 func (p *Proxy) count(f *forward) {
-	if f.isKeyRefused || errors.Is(f.err, model.ErrInvalid) { // the request was not sent
+	if f.isWithheld || errors.Is(f.err, model.ErrInvalid) { // the request was not sent
 		return
 	}
 	integration := f.target.integration.ID
 	if p.OnResponse != nil {
-		p.OnResponse(integration, f.status)
+		p.OnResponse(integration, f.status, f.latency)
 	}
 	if f.status == 0 || f.status >= http.StatusBadRequest || f.verdict != verdict.Accepted && f.verdict != verdict.Unclear {
 		return
@@ -321,6 +333,9 @@ func (p *Proxy) count(f *forward) {
 
 // prepare finds the token and the address, and checks that the key may send the request.
 func (p *Proxy) prepare(ctx context.Context, r *http.Request, f *forward) (err error) {
+	if f.maxWait, err = maxWaitOf(r.Header); err != nil {
+		return err
+	}
 	var usual defaultToken
 	if f.target, usual, err = p.lookUp(ctx, f.Ref); err != nil {
 		return err

@@ -20,9 +20,13 @@ import (
 )
 
 // RoundTrip implements http.RoundTripper for Go's reverse proxy.
-func (p *Proxy) RoundTrip(req *http.Request) (*http.Response, error) {
+func (p *Proxy) RoundTrip(req *http.Request) (res *http.Response, err error) {
 	f := forwardOf(req.Context())
-	res, err := p.exchange(req, f)
+	if f.maxWait > 0 {
+		res, err = p.exchangeWaiting(req, f)
+	} else if res, err = p.exchange(req, f); err == nil && f.isRateLimited(res) {
+		p.noteRateLimited(f, false)
+	}
 	p.tally(f, req, res)
 	return res, err
 }
@@ -32,7 +36,7 @@ func (p *Proxy) RoundTrip(req *http.Request) (*http.Response, error) {
 func (p *Proxy) exchange(req *http.Request, f *forward) (*http.Response, error) {
 	for {
 		if err := checkKey(req.Context()); err != nil {
-			f.isKeyRefused = true
+			f.isWithheld = true
 			return nil, err
 		}
 		if p.OnUse != nil {
@@ -40,8 +44,9 @@ func (p *Proxy) exchange(req *http.Request, f *forward) (*http.Response, error) 
 		}
 		sent := time.Now()
 		res, err := p.send(req, f)
+		f.latency = time.Since(sent)
 		if err != nil {
-			f.failure = ownFailure(err, time.Since(sent))
+			f.failure = ownFailure(err, f.latency)
 			return nil, err
 		}
 		read := verdict.ReadResponse(f.target.rule, res)

@@ -15,7 +15,24 @@ import (
 )
 
 // ErrWithdrawn cancels a request that is under way, because its key or its account no longer allows it.
-var ErrWithdrawn = errors.New("the request was cancelled, and the provider's API may have carried it out")
+var ErrWithdrawn = errors.New("the request was cancelled")
+
+// withdrawnError is an [ErrWithdrawn] with its reason.
+type withdrawnError struct {
+	reason     string
+	wasWaiting bool // for a rate limit, so that the API has not carried it out
+}
+
+// Error implements error.
+func (e withdrawnError) Error() string {
+	if e.wasWaiting {
+		return fmt.Sprintf("%v while it waited for the API's rate limit, and was not carried out: %s", ErrWithdrawn, e.reason)
+	}
+	return fmt.Sprintf("%v, and the provider's API may have carried it out: %s", ErrWithdrawn, e.reason)
+}
+
+// Unwrap returns [ErrWithdrawn].
+func (withdrawnError) Unwrap() error { return ErrWithdrawn }
 
 const (
 	// watchInterval is how often a long request is checked.
@@ -61,8 +78,8 @@ func (w *watch) stop() {
 
 // explain returns why the watch has cancelled the request, and otherwise err.
 func (w *watch) explain(err error) error {
-	if err == nil {
-		return nil
+	if err == nil || errors.Is(err, ErrWithdrawn) {
+		return err
 	}
 	if cause := context.Cause(w.ctx); errors.Is(cause, ErrWithdrawn) {
 		return cause
@@ -75,7 +92,7 @@ func (w *watch) run() {
 	defer tick.Stop()
 	for {
 		if reason := w.withdrawal(); reason != "" {
-			w.cancel(fmt.Errorf("%w: %s", ErrWithdrawn, reason))
+			w.cancel(withdrawnError{reason: reason})
 		}
 		select {
 		case <-tick.C:
@@ -84,6 +101,8 @@ func (w *watch) run() {
 		}
 	}
 }
+
+const reasonOtherTenure = "the account was disconnected, or has another holder"
 
 // withdrawal returns why the request must stop, or "".
 func (w *watch) withdrawal() string {
@@ -105,7 +124,7 @@ func (w *watch) withdrawal() string {
 	case !key.Sees(&account):
 		return keyChanged
 	case account.State == model.StateDisconnected || tenureOf(&account) > w.target.tenure:
-		return "the account was disconnected, or has another holder"
+		return reasonOtherTenure
 	}
 	return ""
 }

@@ -3,7 +3,6 @@ package metrics
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -24,7 +23,7 @@ type Integrations struct {
 
 	refreshes     *prometheus.HistogramVec
 	refreshErrors *prometheus.CounterVec
-	proxied       *prometheus.CounterVec
+	proxy         proxyMetrics
 	recent        recentErrors
 }
 
@@ -56,15 +55,13 @@ func NewIntegrations(all func() []*integration.Integration) *Integrations {
 		refreshErrors: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "grantd_refresh_errors_total", Help: "Token requests to providers that failed, by the class of the failure.",
 		}, []string{"integration", "class"}),
-		proxied: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "grantd_proxy_requests_total", Help: "Requests that the proxy sent to providers' APIs. The answer is 2xx, 3xx, 4xx or 5xx, or none if the API did not answer.",
-		}, []string{"integration", "answer"}),
+		proxy: newProxyMetrics(),
 	}
 	m.labels.onGone(func(label string) {
 		gone := prometheus.Labels{"integration": label}
 		m.refreshes.DeletePartialMatch(gone)
 		m.refreshErrors.DeletePartialMatch(gone)
-		m.proxied.DeletePartialMatch(gone)
+		m.proxy.delete(gone)
 	})
 	return m
 }
@@ -75,16 +72,8 @@ func (m *Integrations) Changed(id string) { m.labels.noteChange(id) }
 // Collectors returns all metrics.
 func (m *Integrations) Collectors(n Node) []prometheus.Collector {
 	r := readings{n, m.labels}
-	return []prometheus.Collector{m.refreshes, m.refreshErrors, m.proxied, accountCounts{r}, registryFailures{r}, secretExpiries{r}, contactMetrics{r}, lateness{&n.Actors.Counters().ScheduledLag}}
-}
-
-// Answered counts the answer of an API to a proxied request; status 0: there was none.
-func (m *Integrations) Answered(integration string, status int) {
-	answer := "none"
-	if status != 0 {
-		answer = fmt.Sprintf("%dxx", status/100)
-	}
-	m.proxied.WithLabelValues(m.labels.of(integration), answer).Inc()
+	all := []prometheus.Collector{m.refreshes, m.refreshErrors, accountCounts{r}, registryFailures{r}, secretExpiries{r}, contactMetrics{r}, lateness{&n.Actors.Counters().ScheduledLag}}
+	return append(all, m.proxy.requests, m.proxy.latency, m.proxy.rateLimits, m.proxy.waits)
 }
 
 // RecentErrors counts the token requests that failed in the last hour, by class of the failure.
