@@ -70,6 +70,10 @@ func (r *Rig) serveAPI(w http.ResponseWriter, req *http.Request) {
 		}
 		_, _ = io.Copy(io.Discard, io.LimitReader(req.Body, maxBody)) // some clients read no answer before they have sent the body
 		answer(w, status, "application/json", apiError{Error: "invalid_token"})
+	case query.Has("rate_limit") && r.counts.of(c.Account).APIRequests == 1:
+		_, _ = io.Copy(io.Discard, io.LimitReader(req.Body, maxBody))
+		w.Header().Set("Retry-After", query.Get("rate_limit"))
+		answer(w, http.StatusTooManyRequests, "application/json", apiError{Error: "rate_limited"})
 	case query.Has("redirect"):
 		http.Redirect(w, req, query.Get("redirect"), http.StatusTemporaryRedirect)
 	default:

@@ -45,6 +45,12 @@ func (c *counts) account(grant string) string {
 	return c.accountOf[grant]
 }
 
+func (c *counts) of(account string) accountCounts {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.byAccount[account]
+}
+
 func (c *counts) add(account string, count func(*accountCounts)) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -94,7 +100,5 @@ func (r *Rig) getCounts(req *http.Request) (any, error) {
 	if _, err := parseAccount(account); err != nil {
 		return nil, err
 	}
-	r.counts.mu.Lock()
-	defer r.counts.mu.Unlock()
-	return r.counts.byAccount[account], nil
+	return r.counts.of(account), nil
 }
