@@ -1,6 +1,7 @@
 package dashboard
 
 import (
+	"cmp"
 	"context"
 	"encoding/csv"
 	"errors"
@@ -107,10 +108,10 @@ type resultRow struct {
 	Account wire.Account
 }
 
-// resultRows reads the names of the accounts in some results. It gives up after a second, so that the results
-// can be seen while a shard has no leader.
-func (v *visit) resultRows(items []batch.Item) []resultRow {
-	ctx, cancel := context.WithTimeout(v.r.Context(), time.Second)
+// resultRows reads the names of the accounts in some results. It gives up after the timeout, so that the
+// results can be seen while a shard has no leader.
+func (v *visit) resultRows(items []batch.Item, timeout time.Duration) []resultRow {
+	ctx, cancel := context.WithTimeout(v.r.Context(), timeout)
 	defer cancel()
 	api, rows, tenants := v.api(), make([]resultRow, len(items)), make([]string, len(items))
 	for i, item := range items {
@@ -148,13 +149,16 @@ func (v *visit) batch() error {
 	if found.Active() {
 		v.w.Header().Set("Refresh", "2")
 	} else {
-		b.Rows = v.resultRows(first(rows, accountsAtOnce))
+		b.Rows = v.resultRows(first(rows, accountsAtOnce), time.Second)
 	}
 	v.subtitle = found.Selection
 	return v.show("batch", b.Title(), b)
 }
 
-// exportBatch answers GET /ui/batches/{id}/results.csv.
+// exportTimeout is how long an export reads the accounts of a batch.
+const exportTimeout = 20 * time.Second
+
+// exportBatch answers GET /ui/batches/{id}/results.csv. Each row says whose the account is, so that its link can be sent.
 func (v *visit) exportBatch() error {
 	_, items, err := v.loadBatch()
 	if err != nil {
@@ -164,10 +168,15 @@ func (v *visit) exportBatch() error {
 	pageHeaders(h)
 	h.Set("Content-Type", "text/csv; charset=utf-8")
 	h.Set("Content-Disposition", `attachment; filename="results.csv"`)
-	rows := [][]string{{"tenant", "id", "outcome", "note", "link"}}
-	for _, item := range items {
-		tenant, id, _ := strings.Cut(item.Account, "/")
-		rows = append(rows, textfile.Cells(tenant, id, string(item.Outcome), item.Note, item.Link.Reveal()))
+	rows := [][]string{{"tenant", "id", "outcome", "note", "link", "tenant name", "name", "integration", "user", "holder name", "holder email"}}
+	for _, r := range v.resultRows(items, exportTimeout) {
+		a := &r.Account
+		if a.CreatedAt.IsZero() {
+			r.Note = strings.TrimSpace(r.Note + " The account was deleted or could not be read, so its names are missing.")
+		}
+		holder := cmp.Or(a.Holder, &wire.Holder{})
+		rows = append(rows, textfile.Cells(
+			a.Tenant, a.ID, string(r.Outcome), r.Note, r.Link.Reveal(), v.tenantNames[a.Tenant], a.DisplayName, a.Integration, a.User, holder.Name, holder.Email))
 	}
 	_ = csv.NewWriter(v.w).WriteAll(rows) // a browser that has gone needs no answer
 	return nil

@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -31,9 +30,7 @@ type keysBody struct {
 	Tenant, By string
 	ReadsAudit bool
 	Address    string
-	// Total counts the keys of all pages. Previous and Next are the addresses of other pages; empty: there is none.
-	Total          int
-	Previous, Next string
+	pager
 }
 
 // keysAtOnce is how many keys a page shows.
@@ -91,7 +88,12 @@ func (v *visit) showKeys(b keysBody) error {
 	slices.SortStableFunc(all, func(a, b wire.Key) int {
 		return strings.Compare(strings.ToLower(keyName(a)), strings.ToLower(keyName(b)))
 	})
-	shown := b.turnTo(v.value("page"), all)
+	page, wanted := v.pageNumber(), v.value("id")
+	if i := slices.IndexFunc(all, func(k wire.Key) bool { return k.ID == wanted }); i >= 0 {
+		page = i/keysAtOnce + 1
+	}
+	var shown []wire.Key
+	shown, b.pager = turnTo(all, page, keysAtOnce, "/ui/keys", url.Values{"tenant": {b.Tenant}, "by": {b.By}})
 
 	if b.Tenant != "" {
 		v.addMakers(callers, shown)
@@ -121,22 +123,12 @@ func (v *visit) addMakers(callers callerNames, keys []wire.Key) {
 	}
 }
 
-// turnTo returns the keys of the page with a number, or of the nearest one that exists, and links to its neighbours.
-func (b *keysBody) turnTo(number string, all []wire.Key) []wire.Key {
-	last := max((len(all)+keysAtOnce-1)/keysAtOnce, 1)
-	page, _ := strconv.Atoi(number)
-	page = min(max(page, 1), last)
-	address := func(page int) string {
-		return "/ui/keys?" + url.Values{"tenant": {b.Tenant}, "by": {b.By}, "page": {strconv.Itoa(page)}}.Encode()
-	}
-	b.Total = len(all)
-	if page > 1 {
-		b.Previous = address(page - 1)
-	}
-	if page < last {
-		b.Next = address(page + 1)
-	}
-	return first(all[(page-1)*keysAtOnce:], keysAtOnce)
+// Gateway reports whether /v1/mcp has tools for the new key.
+func (b keysBody) Gateway() bool {
+	k := b.New
+	knowsTenant := k.Tenant != wire.All || len(k.Accounts) > 0
+	allowsTools := len(k.Allow) == 0 || len(k.MCPTools) > 0
+	return slices.Contains(k.Permissions, wire.PermProxy) && knowsTenant && allowsTools
 }
 
 func keyName(k wire.Key) string { return cmp.Or(k.Name, k.Agent, k.ID) }

@@ -59,7 +59,8 @@ func (v *visit) providerList() (all []wire.Provider, err error) {
 
 type providerBody struct {
 	wire.Provider
-	Facts []fact
+	Facts    []fact
+	MaySetUp bool
 }
 
 // fact is a field of a provider's entry.
@@ -78,7 +79,7 @@ func (v *visit) provider() error {
 	if err != nil {
 		return err
 	}
-	return v.show("provider", p.Name, providerBody{p, facts})
+	return v.show("provider", p.Name, providerBody{p, facts, v.operates()})
 }
 
 // factsOf lists the fields of an entry in their order, except those with a place of their own.

@@ -30,7 +30,11 @@ type searchBody struct {
 	Keys         []wire.Key
 	// MoreAccounts is the address of the list with all matching accounts; empty: Accounts has all.
 	MoreAccounts string
-	// Cut is set if more may match than the page shows, besides what MoreAccounts and the tenants' cursor lead to.
+	// Whole is the address of this page with all users, integrations and keys that were found, and Found counts
+	// those. Whole is empty on that page.
+	Whole string
+	Found struct{ Users, Integrations, Keys int }
+	// Cut is set if more may match than the page shows, besides what Whole, MoreAccounts and the tenants' cursor lead to.
 	Cut bool
 }
 
@@ -65,8 +69,11 @@ func (v *visit) search() error {
 	if err := v.searchAccounts(&b); err != nil {
 		return err
 	}
-	b.Cut = b.Cut || max(len(b.Users), len(b.Integrations), len(b.Keys)) > resultsOfAKind
-	b.Users, b.Integrations, b.Keys = first(b.Users, resultsOfAKind), first(b.Integrations, resultsOfAKind), first(b.Keys, resultsOfAKind)
+	b.Found.Users, b.Found.Integrations, b.Found.Keys = len(b.Users), len(b.Integrations), len(b.Keys)
+	if v.value("all") == "" {
+		b.Whole = "/ui/search?" + url.Values{"q": {b.Text}, "all": {"yes"}}.Encode()
+		b.Users, b.Integrations, b.Keys = first(b.Users, resultsOfAKind), first(b.Integrations, resultsOfAKind), first(b.Keys, resultsOfAKind)
+	}
 	return v.show("search", "Search", b)
 }
 

@@ -2,7 +2,6 @@ package dashboard
 
 import (
 	"cmp"
-	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -15,6 +14,7 @@ import (
 var tenantRoutes = routes{
 	"GET /ui/tenants":                    (*visit).tenants,
 	"GET /ui/tenants/{tenant}":           (*visit).tenant,
+	"GET /ui/tenants/{tenant}/users":     (*visit).users,
 	"POST /ui/tenants/{tenant}/name":     (*visit).renameTenant,
 	"GET /ui/tenants/{tenant}/offboard":  (*visit).askToOffboard,
 	"POST /ui/tenants/{tenant}/offboard": (*visit).offboard,
@@ -82,36 +82,7 @@ type tenantBody struct {
 	SomeEvents bool     // Events are from only a part of the histories
 	Caveats    []string // about the accounts in an incident
 
-	MayConnect, MayLink, MayRename, MayAdminister, MayAudit, MayOffboard, MayOffboardUsers bool
-}
-
-// user is a user of a tenant, who is known only through their accounts.
-type user struct {
-	Tenant, ID            string
-	Accounts, NeedsReauth int
-}
-
-// Path returns the address of the user's accounts.
-func (u user) Path() string {
-	return "/ui/accounts?" + url.Values{"tenant": {u.Tenant}, "user": {u.ID}}.Encode()
-}
-
-// usersOf returns the users of some accounts, those who have to reconnect first.
-func usersOf(accounts []wire.Account) []user {
-	byName := map[[2]string]user{}
-	for i := range accounts {
-		if a := &accounts[i]; a.User != "" {
-			u := byName[[2]string{a.Tenant, a.User}]
-			u.Tenant, u.ID, u.Accounts = a.Tenant, a.User, u.Accounts+1
-			if a.State == wire.StateNeedsReauth {
-				u.NeedsReauth++
-			}
-			byName[[2]string{a.Tenant, a.User}] = u
-		}
-	}
-	return slices.SortedFunc(maps.Values(byName), func(a, b user) int {
-		return cmp.Or(cmp.Compare(b.NeedsReauth, a.NeedsReauth), cmp.Compare(a.ID, b.ID), cmp.Compare(a.Tenant, b.Tenant))
-	})
+	MayConnect, MayLink, MayRename, MayAdminister, MayAudit, MayOffboard bool
 }
 
 // tenant answers GET /ui/tenants/{tenant}.
@@ -132,7 +103,7 @@ func (v *visit) tenant() error {
 	b := tenantBody{
 		Tenant: t, Path: tenantPath(id), Total: len(accounts), Count: wire.TenantAccounts{More: next != ""},
 		MayLink: v.can(wire.PermLinksCreate), MayConnect: v.can(wire.PermLinksCreate) || v.can(wire.PermAccountsWrite), MayRename: v.can(wire.PermAccountsWrite) && whole,
-		MayAdminister: admin, MayAudit: admin && whole, MayOffboard: v.mayOffboard(id, ""), MayOffboardUsers: admin && whole,
+		MayAdminister: admin, MayAudit: admin && whole, MayOffboard: v.mayOffboard(id, ""),
 	}
 	if b.Keys, err = v.keysWhere(id, func(wire.Key) bool { return true }); err != nil {
 		return err

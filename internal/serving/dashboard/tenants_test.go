@@ -52,7 +52,7 @@ func TestSearchFindsEachKindWithinTheKeysScope(t *testing.T) {
 		"sales":     {`"/ui/accounts/acme/sl"`},
 		" acme/gh ": {`"/ui/accounts/acme/gh"`},
 		"auth0|42":  {`"/ui/accounts?tenant=acme&amp;user=auth0%7C42"`},
-		"nightly":   {`"/ui/keys#key-`},
+		"nightly":   {`"/ui/keys?id=`},
 	} {
 		operator.Sees("/ui/search?q="+url.QueryEscape(text), links...)
 		other.Sees("/ui/search?q="+url.QueryEscape(text), "Nothing matches")

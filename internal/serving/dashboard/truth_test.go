@@ -69,7 +69,7 @@ func TestSearchIgnoresTheFinalFormOfALetter(t *testing.T) {
 	w.NameTenants(t, "globex", "ΟΔΟΣ")
 	w.Records[model.Ref{Tenant: "acme", ID: "sl"}].DisplayName = "ΟΔΟΣ 7"
 	w.Key(t, access.Key{Name: "ΟΔΟΣ", Tenant: "acme", Permissions: []string{wire.PermTokensRead}})
-	w.SignIn(t, apitest.AdminKey).Sees("/ui/search?q="+url.QueryEscape("οδος"), `"/ui/tenants/globex"`, `"/ui/accounts/acme/sl"`, `"/ui/keys#key-`)
+	w.SignIn(t, apitest.AdminKey).Sees("/ui/search?q="+url.QueryEscape("οδος"), `"/ui/tenants/globex"`, `"/ui/accounts/acme/sl"`, `"/ui/keys?id=`)
 }
 
 func TestMenuLacksAnOverviewThatTheKeyMayNotSee(t *testing.T) {

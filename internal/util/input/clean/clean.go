@@ -135,6 +135,12 @@ func Account(s string) string {
 	return Text(tenant) + "/" + Name(id)
 }
 
+// mailbox is an e-mail address as mail programs copy it: after a name in angle brackets, or as a link.
+var mailbox = regexp.MustCompile(`^(?:[^<>]*<([^<>@\s]+@[^<>@\s]+)>[,;]?|mailto:([^<>@\s]+@[^<>@\s]+))$`)
+
+// Address returns the e-mail address in a text such as "Ada <ada@example.com>". Any other text is only cleaned.
+func Address(s string) string { return mailbox.ReplaceAllString(Text(s), "$1$2") }
+
 // Search returns a text that accounts are searched for. A search finds parts of names, so the
 // marks for that go.
-func Search(s string) string { return Account(strings.Trim(Text(s), "*%")) }
+func Search(s string) string { return Account(strings.Trim(Address(s), "*%")) }
