@@ -71,8 +71,8 @@ if (find) {
   })
 }
 
-// Times in the person's own time zone.
-const local = new Intl.DateTimeFormat(undefined, { dateStyle: 'short', timeStyle: 'medium' })
+// Pages show times in UTC. Their tooltips have the person's own time zone.
+const local = new Intl.DateTimeFormat(undefined, { dateStyle: 'short', timeStyle: 'long' })
 for (const time of document.querySelectorAll('time')) time.title = local.format(new Date(time.dateTime))
 
 // expired reports whether the page that came instead of ours asks the person to sign in.
@@ -90,7 +90,7 @@ if (events?.dataset.stream) {
   const AGAIN = 5_000 // ms
   const names = JSON.parse(events.dataset.names)
   const live = document.getElementById('live')
-  const moment = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit', second: '2-digit' })
+  const moment = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit', second: '2-digit', timeZone: 'UTC', timeZoneName: 'short' })
   let newest = []
   let drawing = false
   const cell = (className, ...content) => {
@@ -160,6 +160,24 @@ if (events?.dataset.stream) {
   connect()
 }
 
+// replaceInPlace puts a fresh copy in place of an element, with the same sections open, tables scrolled and control
+// focused. It does nothing and returns false if that would take a selection or the keyboard's place from the person.
+function replaceInPlace(old, fresh) {
+  const identity = (control) => [control.tagName, control.getAttribute('href'), control.title, control.ariaLabel ?? control.textContent].join('\n')
+  const focused = old.contains(document.activeElement) ? document.activeElement : null
+  const twin = focused && [...fresh.querySelectorAll(focused.tagName)].find((control) => identity(control) === identity(focused))
+  const byKeyboard = focused?.matches(':focus-visible') ?? false
+  const selection = getSelection()
+  if (byKeyboard && !twin || selection.type === 'Range' && selection.containsNode(old, true)) return false
+  const open = [...old.querySelectorAll('details')].map((details) => details.open)
+  const scrolled = [...old.querySelectorAll('.scroll')].map((box) => box.scrollLeft)
+  old.replaceWith(fresh)
+  fresh.querySelectorAll('details').forEach((details, i) => { details.open = open[i] ?? details.open })
+  fresh.querySelectorAll('.scroll').forEach((box, i) => { box.scrollLeft = scrolled[i] ?? 0 })
+  twin?.focus({ preventScroll: true, focusVisible: byKeyboard })
+  return true
+}
+
 // The element with data-live stays current, unless the person has paused that or is in the middle of
 // it. Otherwise the page says since when it is not current. The attribute may have the seconds between
 // two requests. When the page comes without such an element, what it waited for is over, and it is loaded anew.
@@ -185,11 +203,8 @@ if (changing) {
     const page = await load().catch(() => undefined)
     loading = false
     if (paused) return
-    const old = document.querySelector('[data-live]')
-    const busy = old.contains(document.activeElement) || getSelection().type === 'Range'
     const fresh = page?.querySelector('[data-live]')
-    if (fresh && !busy) {
-      old.replaceWith(fresh)
+    if (fresh && replaceInPlace(document.querySelector('[data-live]'), fresh)) {
       const [omissions, freshOmissions] = [document, page].map(root => root.querySelector('#omissions'))
       if (omissions.textContent !== freshOmissions.textContent) omissions.replaceWith(freshOmissions)
       asOf.querySelector('time').replaceWith(page.querySelector('#asof time'))
