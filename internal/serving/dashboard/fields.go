@@ -29,6 +29,8 @@ var fields = map[string]field{
 	"provider":       {"provider", "Provider", "Choose a provider from the list, or “another one”."},
 	"issuer":         {"issuer", "Issuer", "Enter the address of the provider's issuer, such as https://login.example.com."},
 	"token_url":      {"issuer", "Issuer", "This provider is not in the list. Enter the address of its issuer, such as https://login.example.com."},
+	"api_base_url":   {"api_base_url", "Address of the API", "Enter an address such as https://api.example.com/v1."},
+	"api_credential": {"api_credential", "Where a request carries the key", "Write a header such as X-Api-Key: {api_key}, or a parameter such as ?key={api_key}."},
 	"client_id":      {"client_id", "Client id", "Copy it from the provider, without line breaks."},
 	"client_secret":  {"secret", "Client secret", "Copy it from the provider, without line breaks."},
 	"signing_secret": {"signing_secret", "Signing secret", "Copy it from the provider, without line breaks."},

@@ -94,7 +94,7 @@ type setupBody struct {
 
 // NameExample returns the placeholder for what customers call the provider.
 func (b setupBody) NameExample() string {
-	if b.ID == wire.ProviderCustom {
+	if b.ID == wire.ProviderCustom || b.ID == providerKeyAPI {
 		return "such as Acme CRM"
 	}
 	name, _, _ := strings.Cut(b.Name, " (")
@@ -178,6 +178,8 @@ func (v *visit) setupProvider(id string) (wire.Provider, error) {
 	switch id {
 	case wire.ProviderCustom:
 		return wire.Provider{ID: id, Name: "another OAuth server"}, nil
+	case providerKeyAPI:
+		return wire.Provider{ID: id, Name: "an API with keys", ConnectBy: "values"}, nil
 	case providerMCP:
 		return wire.Provider{ID: id, Name: "an MCP server"}, nil
 	}
@@ -195,7 +197,8 @@ func (v *visit) showSetup(provider string, typed url.Values) error {
 		b.Needs = clientFields{}
 	}
 	if typed == nil {
-		b.Values = url.Values{"id": {strings.TrimSuffix(p.ID, " server")}, "tenant": {"test"}}
+		id, _, _ := strings.Cut(p.ID, " ")
+		b.Values = url.Values{"id": {id}, "tenant": {"test"}}
 		if product := v.value("product"); slices.Contains(p.Products, product) {
 			b.Values.Set("name", product)
 			b.Values.Set("id", cmp.Or(idOfProduct(product), p.ID))
@@ -227,7 +230,7 @@ func (v *visit) setUp() error {
 	}
 	id, tenant := clean.Text(form.Get("id")), clean.Text(form.Get("tenant"))
 	name, owner := model.SplitIntegration(id)
-	if !v.checkNames(tenant, name) {
+	if !v.checkNames(tenant, name) || p.ID == providerKeyAPI && !v.checkKeyAPI() {
 		return v.showSetup(p.ID, form)
 	}
 	if name != id && owner != tenant {
@@ -333,8 +336,11 @@ func savedMark(in wire.Integration) string { return in.ID + " " + in.CreatedAt.U
 
 // newIntegrationOf returns the integration that the form of showSetup describes.
 func newIntegrationOf(p wire.Provider, form url.Values) (wire.NewIntegration, error) {
-	if p.ID == providerMCP {
+	switch p.ID {
+	case providerMCP:
 		return wire.NewIntegration{MCPURL: form.Get("mcp_url")}, nil
+	case providerKeyAPI:
+		return keyAPIIntegration(form)
 	}
 	scopes, err := withJobScopes(clean.Scopes(form.Get("scopes")), p.SetupGuide, form)
 	if err != nil {
@@ -344,7 +350,7 @@ func newIntegrationOf(p wire.Provider, form url.Values) (wire.NewIntegration, er
 		Provider: p.ID, ClientID: form.Get("client_id"), ClientSecret: wire.Secret(form.Get("secret")), ClientKey: wire.Secret(strings.TrimSpace(form.Get("client_key"))),
 		ClientSecretExpiresOn: form.Get("client_secret_expires_on"), Scopes: scopes, Settings: map[string]json.RawMessage{},
 	}
-	for _, name := range []string{"issuer", "authorization_url", "token_url"} {
+	for _, name := range []string{"issuer", "authorization_url", "token_url", "api_base_url"} {
 		if address := clean.Text(form.Get(name)); address != "" {
 			n.Settings[name] = wire.AppendString(nil, address)
 		}
