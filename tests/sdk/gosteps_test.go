@@ -42,6 +42,7 @@ type caseStep struct {
 	Addrs                              []string
 	MinTTL                             float64 `json:"min_ttl"`
 	MaxAge                             float64 `json:"max_age"`
+	RateLimitWait                      float64 `json:"rate_limit_wait"`
 	Narrowing                          *wire.Narrowing
 	Generation                         uint64
 	Secrets                            []wire.Secret
@@ -134,7 +135,7 @@ func (r *caseRun) do(s *caseStep) (any, error) {
 	case "request":
 		return requestStep(r.ctx, s, &client.Transport{Source: r.source(s), Base: r.http}, s.URL)
 	case "proxy":
-		return requestStep(r.ctx, s, r.grants.Proxy(s.Account), s.Path)
+		return requestStep(r.ctx, s, r.grants.ProxyWith(s.Account, client.ProxyOptions{RateLimitWait: seconds(s.RateLimitWait)}), s.Path)
 	case "call":
 		return r.call(s)
 	case "suspend":

@@ -21,6 +21,11 @@ export interface AccountOptions {
   maxAge?: Duration
   /** Further base URLs that get the credential, besides those that grantd knows for the provider. */
   baseUrls?: readonly string[]
+  /**
+   * For {@link Account.proxy}: the longest time for which grantd waits out the API's rate limit and repeats a refused
+   * request. By default, grantd does not wait. Give a request's `signal` more time than this.
+   */
+  rateLimitWait?: Duration
 }
 
 export interface TokenOptions extends CallOptions {
@@ -54,7 +59,7 @@ export class Account {
   /** For AWS: `new S3Client({ credentials: account.aws })`. */
   readonly aws: () => Promise<AwsCredentials>
 
-  constructor(connection: Connection, name: string, { minTtl = '30s', maxAge = '5m', baseUrls = [] }: AccountOptions, tokens?: TokenCache) {
+  constructor(connection: Connection, name: string, { minTtl = '30s', maxAge = '5m', baseUrls = [], rateLimitWait }: AccountOptions, tokens?: TokenCache) {
     const parts = name.split('/')
     if (parts.length !== 2 || parts.some((part) => /^\.{0,2}$/.test(part))) {
       throw new TypeError(`grantd: the account ${JSON.stringify(name)} is not of the form tenant/id`)
@@ -68,7 +73,7 @@ export class Account {
     this.fetch = exceptDataUrls(withBuffer(directFetch(this.#tokens, connection.fetch, baseUrls)), connection.fetch)
     this.proxy = this.#tokens.isNarrow
       ? () => Promise.reject(new TypeError(NO_NARROW_PROXY))
-      : exceptDataUrls(withBuffer(proxyFetch(connection, `/v1/proxy/${this.#path}`)), connection.fetch)
+      : exceptDataUrls(withBuffer(proxyFetch(connection, `/v1/proxy/${this.#path}`, rateLimitWait)), connection.fetch)
   }
 
   /**

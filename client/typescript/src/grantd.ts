@@ -64,14 +64,14 @@ export class Grantd {
   readonly #accounts = new Map<string, Account>()
 
   constructor(options: GrantdOptions = {}) {
-    const { addr, key, timeout = '30s', minTtl, maxAge } = options
+    const { addr, key, timeout = '30s', minTtl, maxAge, rateLimitWait } = options
     // Some runtimes refuse a fetch that is called as a method, and tests replace the global one later.
     const send: Fetch = (input, init) => (options.fetch ?? fetch)(input, init)
     const target = targetOf(addr?.toString(), key === undefined ? undefined : reveal(key).trim())
     this.#connection = new Connection(target, milliseconds(timeout), send)
     // A wrong duration is reported now, and not at the first use of an account.
-    for (const duration of [minTtl, maxAge]) if (duration !== undefined) milliseconds(duration)
-    this.#defaults = { minTtl, maxAge }
+    for (const duration of [minTtl, maxAge, rateLimitWait]) if (duration !== undefined) milliseconds(duration)
+    this.#defaults = { minTtl, maxAge, rateLimitWait }
   }
 
   /**

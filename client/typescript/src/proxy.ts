@@ -3,15 +3,21 @@ import { errorOf, unreachable, type Connection, type Fetch } from './connection.
 import { ERROR_HEADER } from './errors.js'
 import { evidenceOfError } from './evidence.js'
 import { followRedirects, isBelow, isRepeatable, join, outgoing, type Outgoing } from './outgoing.js'
+import { milliseconds, type Duration } from './time.js'
 import { answerIfUnusable } from './unusable.js'
 
+const WAIT_HEADER = 'Grantd-Rate-Limit-Wait'
+
 /** `path` is that of the account below grantd's address, such as `/v1/proxy/acme/crm`. */
-export function proxyFetch(connection: Connection, path: string): Fetch {
+export function proxyFetch(connection: Connection, path: string, rateLimitWait?: Duration): Fetch {
+  const wait = rateLimitWait === undefined ? 0 : Math.round(milliseconds(rateLimitWait))
+
   /** `rest` follows the account in the proxy's URL. `origin` is the provider's, if the caller has named it. */
   function send(request: Outgoing, rest: string, origin?: string): Promise<Response> {
     const { init } = request
     const headers = new Headers(init.headers)
     if (origin) headers.set('Grantd-Base-Url', origin)
+    if (wait > 0 && !headers.has(WAIT_HEADER)) headers.set(WAIT_HEADER, `${wait}ms`)
     return connection.atAnyNode(['GET', 'HEAD'].includes(init.method), attempt, { once: !isRepeatable(request) })
 
     async function attempt(addr: string): Promise<Response> {

@@ -33,6 +33,7 @@ interface Step {
   narrowing?: Narrowing
   now: number
   path: string
+  rate_limit_wait?: number
   seconds: number
   secrets: string[]
   stream?: boolean
@@ -153,8 +154,8 @@ class Run {
     return value.replace(/\$\{(\w+)\}/g, (_, name: string) => String(this.#variables[name] ?? assert.fail(`no variable ${name}`)))
   }
 
-  #account({ account: name, narrowing, min_ttl: minTtl = 30, max_age: maxAge = 300 }: Step): Account {
-    const account = this.#accounts.get(name) ?? this.#grantd.account(name, { minTtl: `${minTtl}s`, maxAge: `${maxAge}s` })
+  #account({ account: name, narrowing, min_ttl: minTtl = 30, max_age: maxAge = 300, rate_limit_wait: wait = 0 }: Step): Account {
+    const account = this.#accounts.get(name) ?? this.#grantd.account(name, { minTtl: `${minTtl}s`, maxAge: `${maxAge}s`, rateLimitWait: `${wait}s` })
     this.#accounts.set(name, account)
     return narrowing ? account.narrow(narrowing) : account
   }

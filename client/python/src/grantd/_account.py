@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any, Literal, Unpack
 from urllib.parse import quote
 
@@ -133,22 +133,30 @@ class Account:
         """The address of the account's API at grantd's proxy, which takes a grantd API key."""
         return self._nodes.addr + self._proxy_path()
 
-    def requests_auth(self, *, base_urls: Sequence[str] = (), proxy: bool = False) -> requests.auth.AuthBase:
+    def requests_auth(
+        self, *, base_urls: Sequence[str] = (), proxy: bool = False, rate_limit_wait: Duration | None = None
+    ) -> requests.auth.AuthBase:
         """Return the `auth` for a request or a session of requests.
 
         Args:
             base_urls: Further addresses that get the credential, besides those that grantd knows.
             proxy: Send the requests through grantd's proxy, so that this process never has the token.
+            rate_limit_wait: With `proxy`, the longest time for which grantd waits out the API's rate limit and
+                repeats a refused request. It is added to the request's read timeout.
         """
         from ._adapters.requests import ProxyAuth, TokenAuth
 
-        return ProxyAuth(self._route) if proxy else TokenAuth(self._tokens, base_urls)
+        route = self._router(proxy=proxy, rate_limit_wait=rate_limit_wait)
+        return ProxyAuth(route) if route else TokenAuth(self._tokens, base_urls)
 
-    def httpx_auth(self, *, base_urls: Sequence[str] = (), proxy: bool = False) -> httpx.Auth:
+    def httpx_auth(
+        self, *, base_urls: Sequence[str] = (), proxy: bool = False, rate_limit_wait: Duration | None = None
+    ) -> httpx.Auth:
         """Return the `auth` for a Client or an AsyncClient of httpx. See `requests_auth`."""
         from ._adapters.httpx import ProxyAuth, TokenAuth
 
-        return ProxyAuth(self._route) if proxy else TokenAuth(self._tokens, base_urls)
+        route = self._router(proxy=proxy, rate_limit_wait=rate_limit_wait)
+        return ProxyAuth(route) if route else TokenAuth(self._tokens, base_urls)
 
     def google_credentials(self, *, base_urls: Sequence[str] = ()) -> google.auth.credentials.Credentials:
         """Return the `credentials` for google-auth and the libraries that build on it."""
@@ -186,8 +194,12 @@ class Account:
 
         return session(self._tokens, region_name)
 
-    def _route(self) -> Route:
-        return Route(self._nodes, self._proxy_path())
+    def _router(self, *, proxy: bool, rate_limit_wait: Duration | None) -> Callable[[], Route] | None:
+        """Return what makes the route of each request, or None without the proxy."""
+        wait = optional_seconds(rate_limit_wait) or 0
+        if wait and not proxy:
+            raise ValueError("only grantd's proxy waits for a rate limit, so rate_limit_wait needs proxy=True")
+        return (lambda: Route(self._nodes, self._proxy_path(), wait)) if proxy else None
 
     def _proxy_path(self) -> str:
         if isinstance(self._tokens, NarrowCache):

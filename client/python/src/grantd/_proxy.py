@@ -6,18 +6,26 @@ from urllib.parse import urlsplit
 
 from . import _evidence
 from ._credential import BASE_URL_HEADER, Credential, join, rest_of
+from ._duration import encode_duration
 from ._errors import GrantdError
 from ._nodes import Attempt, Nodes
+
+WAIT_HEADER = "Grantd-Rate-Limit-Wait"
 
 
 class Route:
     """The addresses of one account at the proxies of all nodes, for one request."""
 
-    def __init__(self, nodes: Nodes, path: str) -> None:
+    def __init__(self, nodes: Nodes, path: str, rate_limit_wait: float = 0) -> None:
         nodes.require()
         self._nodes = nodes
         self._path = path
-        self.credential = Credential([addr + path for addr in nodes.addrs], {"Authorization": nodes.authorization})
+        self.rate_limit_wait = rate_limit_wait
+        self.credential = Credential(
+            [addr + path for addr in nodes.addrs],
+            {"Authorization": nodes.authorization},
+            default_headers={WAIT_HEADER: encode_duration(rate_limit_wait)} if rate_limit_wait else {},
+        )
 
     def url(self, url: str, headers: MutableMapping[str, Any]) -> str:
         """Return the address at the present node for a provider's URL, a path below its API, or a `proxy_url`.

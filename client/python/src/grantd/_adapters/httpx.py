@@ -103,6 +103,9 @@ def _proxied(request: httpx.Request, route: Route, guard: type[_Guard]) -> httpx
     headers: dict[str, str] = {}
     copy = _copy(request, route.url(str(request.url), headers), route.credential, guard)
     copy.extensions = {**copy.extensions, ROUTE: route}
+    timeouts = copy.extensions.get("timeout", {})
+    if route.rate_limit_wait and timeouts.get("read") is not None:
+        copy.extensions["timeout"] = {**timeouts, "read": timeouts["read"] + route.rate_limit_wait}
     copy.headers.update(headers)
     return copy
 

@@ -150,6 +150,8 @@ class _Failover:
 
     def send(self, request: PreparedRequest, **options: Any) -> Response:
         routes = [hook.route for hook in request.hooks["response"] if isinstance(hook, _ProxyHook)]
+        if routes and routes[-1].rate_limit_wait:
+            options["timeout"] = _extended(options.get("timeout"), routes[-1].rate_limit_wait)
         for attempt, url in routes[-1].attempts(request.method or "", request.url or "") if routes else ():
             request.url = url
             try:
@@ -166,6 +168,12 @@ class _Failover:
                     return response
                 response.close()
         return self._adapter_for(request.url or "").send(request, **options)
+
+
+def _extended(timeout: object, seconds: float) -> object:
+    """Return a timeout of requests that waits longer for the answer. A Timeout of urllib3 can be a total, and stays."""
+    connect, read = timeout if isinstance(timeout, tuple) else (timeout, timeout)
+    return (connect, read + seconds) if isinstance(read, int | float) else timeout
 
 
 def _overload_cause(response: Response) -> str | None:
