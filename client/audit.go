@@ -19,7 +19,7 @@ type AuditFilter struct {
 	Since, Until time.Time
 	Tenant       string
 	User         string
-	Account      string // its id, without the tenant
+	Account      string // tenant/id, or its id alone
 	Key          string // the id of an API key, or wire.PersonPrefix and the name of a person
 	Action       string // one of wire.AuditActions
 }

@@ -22,9 +22,10 @@ type auditBody struct {
 	wire.AuditPage
 	Filter       url.Values
 	Zone         *time.Location
-	Since, Until wire.Time // zero: the filter is wrong, and nothing was searched
-	Away         []string  // nodes that do not run, or cannot be reached
-	Older        bool      // this is not the first page
+	Since, Until wire.Time   // zero: the filter is wrong, and nothing was searched
+	Away         []string    // nodes that do not run, or cannot be reached
+	Older        bool        // this is not the first page
+	Namesakes    []shownName // to choose from, if a filter has a name that several have
 	callers      callerNames
 }
 
@@ -85,7 +86,7 @@ func (auditBody) Account(e wire.AuditEntry) wire.Account {
 
 // Local shows a time in the page's zone.
 func (b auditBody) Local(t time.Time) template.HTML {
-	return timeTag(wire.At(t), t.In(b.Zone).Format("2 Jan, 15:04:05"))
+	return timeTag(wire.At(t), t.In(b.Zone).Format("2 Jan, 15:04:05 ")+b.Zone.String())
 }
 
 // Bound shows an end of the period in the page's zone.
@@ -102,20 +103,26 @@ func (v *visit) audit() error {
 			b.Filter.Set(name, value)
 		}
 	}
-	search, ok := v.auditSearch(b.Filter, time.Now().In(b.Zone))
-	if !ok && v.readsAudit() {
-		return v.show("audit", "Audit log", b)
-	}
-	v.mayTakeLong("Audit log")
-	var err error
-	if b.AuditPage, err = v.api().SearchAudit(v.r.Context(), search); err != nil {
-		return err
-	}
 	keys, err := v.allKeys()
 	if err != nil {
 		return err
 	}
-	b.Since, b.Until, b.callers, b.Away = wire.At(search.Since), wire.At(search.Until), callersOf(keys), v.nodesAway()
+	b.callers = callersOf(keys)
+	isValid := true
+	if v.readsAudit() { // Otherwise the API says why not.
+		if isValid, err = v.resolveNames(&b); err != nil {
+			return err
+		}
+	}
+	search, ok := v.auditSearch(b.Filter, time.Now().In(b.Zone))
+	if !isValid || !ok && v.readsAudit() {
+		return v.show("audit", "Audit log", b)
+	}
+	v.mayTakeLong("Audit log")
+	if b.AuditPage, err = v.api().SearchAudit(v.r.Context(), search); err != nil {
+		return err
+	}
+	b.Since, b.Until, b.Away = wire.At(search.Since), wire.At(search.Until), v.nodesAway()
 	var tenants []string
 	for _, e := range b.Entries {
 		tenants = append(tenants, e.Tenant)
@@ -127,12 +134,6 @@ func (v *visit) audit() error {
 // auditSearch turns the filter into a search. If a field is wrong, it notes that and returns false.
 func (v *visit) auditSearch(filter url.Values, now time.Time) (s client.AuditSearch, ok bool) {
 	s.Tenant, s.Account, s.User, s.Key, s.Action = filter.Get("tenant"), filter.Get("account"), filter.Get("user"), filter.Get("key"), filter.Get("action")
-	if tenant, account, both := strings.Cut(s.Account, "/"); both {
-		s.Tenant, s.Account = tenant, account
-	}
-	if strings.Contains(s.Key, "@") && !strings.HasPrefix(s.Key, wire.PersonPrefix) {
-		s.Key = wire.PersonPrefix + strings.ToLower(s.Key)
-	}
 	// Counting callers reads the whole period, so the page does it only for the question who did something.
 	s.Cursor = v.value("cursor")
 	s.Callers = s.Action != "" && s.Key == "" && s.Cursor == ""

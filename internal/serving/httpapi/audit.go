@@ -93,7 +93,7 @@ func (a *api) exportAudit(req *request) error {
 	if err := req.readsAudit(); err != nil {
 		return err
 	}
-	values, err := req.query("since", "until", "tenant", "user", "account", "key", "action")
+	values, err := req.auditQuery()
 	if err != nil {
 		return err
 	}
@@ -125,6 +125,24 @@ func (a *api) exportAudit(req *request) error {
 	}
 	out.CompleteOnlySince(completeSince)
 	return out.Close(signs)
+}
+
+// auditQuery reads the filters of the audit log and some further parameters. It splits an account that is written as
+// tenant/id, because entries have the two parts in separate fields.
+func (req *request) auditQuery(further ...string) (url.Values, error) {
+	values, err := req.query(append([]string{"since", "until", "tenant", "user", "account", "key", "action"}, further...)...)
+	tenant, id, hasTenant := strings.Cut(values.Get("account"), "/")
+	switch {
+	case err != nil || !hasTenant:
+		return values, err
+	case tenant == "" || id == "":
+		return nil, invalid("Query parameter account must be tenant/id, or an id alone.")
+	case tenant != cmp.Or(values.Get("tenant"), tenant):
+		return nil, invalid("Query parameters account and tenant name different tenants.")
+	}
+	values.Set("tenant", tenant)
+	values.Set("account", id)
+	return values, nil
 }
 
 // seesEntry reports whether an entry is in the scope of the caller's key.

@@ -27,7 +27,7 @@ func (a *api) searchAudit(req *request) error {
 	if err := req.readsAudit(); err != nil {
 		return err
 	}
-	values, err := req.query("since", "until", "tenant", "user", "account", "key", "action", "callers", "limit", "cursor")
+	values, err := req.auditQuery("callers", "limit", "cursor")
 	if err != nil {
 		return err
 	}
