@@ -49,6 +49,9 @@ type Webhook struct {
 	Integrations []string `json:"integrations"`
 	// Whether grantd delivers events.
 	Enabled bool `json:"enabled"`
+	// When the webhook was created or last enabled. If that is after `created_at`, it has missed any events that
+	// happened while it was disabled.
+	EnabledAt Time `json:"enabled_at"`
 	// Why grantd itself disabled the webhook, which it does when the receiver answers 410.
 	Reason string `json:"reason"`
 	// For each earlier secret that grantd still signs with, the time at which it stops doing so.

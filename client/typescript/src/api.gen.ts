@@ -2700,6 +2700,8 @@ export type NewWebhook = {
   /** Read-only. It is accepted so that you can send back the answer of a GET. */
   id?: unknown
   /** Read-only. It is accepted so that you can send back the answer of a GET. */
+  enabled_at?: unknown
+  /** Read-only. It is accepted so that you can send back the answer of a GET. */
   reason?: unknown
   /** Read-only. It is accepted so that you can send back the answer of a GET. */
   old_secrets_until?: unknown
@@ -4173,6 +4175,8 @@ export type Webhook = {
   integrations: Array<string>
   /** Whether grantd delivers events. */
   enabled: boolean
+  /** When the webhook was created or last enabled. If that is after `created_at`, it has missed any events that happened while it was disabled. */
+  enabled_at: (string | null)
   /** Why grantd itself disabled the webhook, which it does when the receiver answers 410. */
   reason: string
   /** For each earlier secret that grantd still signs with, the time at which it stops doing so. */
@@ -4296,6 +4300,8 @@ export type WebhookWithSecret = {
   integrations?: Array<string>
   /** Whether grantd delivers events. */
   enabled?: boolean
+  /** When the webhook was created or last enabled. If that is after `created_at`, it has missed any events that happened while it was disabled. */
+  enabled_at?: (string | null)
   /** Why grantd itself disabled the webhook, which it does when the receiver answers 410. */
   reason?: string
   /** For each earlier secret that grantd still signs with, the time at which it stops doing so. */

@@ -220,7 +220,7 @@ func TestDisabledWebhookStaysDisabledAndSaysWhatItMisses(t *testing.T) {
 	if rec := w.Call("PUT", "/v1/webhooks/app", apitest.AdminKey, `{"tenant":"acme","url":"https://app.example/new"}`); rec.Code != http.StatusOK {
 		t.Fatalf("%d %s", rec.Code, rec.Body)
 	}
-	p.Sees(hook, hook+"/replay")
+	p.Sees(hook, "was enabled again", missed, hook+"/replay")
 }
 
 func TestIntegrationIsDeletedUnlessAccountsUseIt(t *testing.T) {

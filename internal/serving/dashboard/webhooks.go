@@ -69,6 +69,14 @@ type webhookBody struct {
 	Test       *wire.WebhookTest // just done
 }
 
+// gapReminder is how long the page of a webhook that was enabled again says that it has missed events.
+const gapReminder = 7 * 24 * time.Hour
+
+// WasDisabledLately reports whether the webhook was enabled again in the time of gapReminder.
+func (b webhookBody) WasDisabledLately() bool {
+	return b.EnabledAt.After(b.CreatedAt.Time) && time.Since(b.EnabledAt.Time) < gapReminder
+}
+
 // NextAttempt says when a delivery is sent again, as the end of a sentence. It is empty if no attempt is planned.
 func (b webhookBody) NextAttempt(d wire.Delivery) template.HTML {
 	switch {

@@ -248,7 +248,7 @@ func (a *api) listWebhooks(req *request) error {
 func webhookOf(w *webhooks.Webhook) wire.Webhook {
 	out := wire.Webhook{
 		ID: w.ID, Tenant: cmp.Or(w.Tenant, wire.All), URL: w.URL, Events: w.Events, Integrations: w.Integrations, Enabled: w.Enabled, Reason: w.Reason,
-		OldSecretsUntil: []wire.Time{}, CreatedAt: wire.At(w.CreatedAt), UpdatedAt: wire.At(w.UpdatedAt),
+		OldSecretsUntil: []wire.Time{}, EnabledAt: wire.At(w.Since), CreatedAt: wire.At(w.CreatedAt), UpdatedAt: wire.At(w.UpdatedAt),
 	}
 	if w.Integrations == nil {
 		out.Integrations = []string{wire.All}
