@@ -42,6 +42,10 @@ type ConnectFailure struct {
 	Reason string `json:"reason"`
 	// The provider's explanation. It is untrusted text, which may have passed through the person's browser.
 	ProviderMessage string `json:"provider_message,omitempty"`
+	// Whether the person got an approval link to forward to their administrator.
+	ApprovalOffered bool `json:"approval_offered,omitempty"`
+	// Whether the provider has said that an administrator must approve your app.
+	ApprovalRequired bool `json:"approval_required,omitempty"`
 }
 
 // ConnectAttemptList has a tenant's recent attempts to connect.

@@ -176,12 +176,25 @@ type TenantDeletion struct {
 	// refused. All outcomes but `revoked` are reasons why a grant may still be valid. `not_counted` is a number of
 	// accounts, which may have had further grants before grantd counted them.
 	OtherGrants map[string]int `json:"other_grants,omitempty"`
+	// Where a grant may still be valid, so that the customer can remove your app there. The list is complete when the
+	// deletion is done. It is absent if a release before 1.5.0 has done the deletion.
+	Unrevoked []UnrevokedIntegration `json:"unrevoked,omitempty"`
 	// What is left, and until when. It is absent until the deletion is done.
 	Remains []Remainder `json:"remains,omitempty"`
 	// Why revocations of the selected grants fail or wait. Only a GET returns this field, until the stage is `done`.
 	// It leaves out the shards whose leaders have not answered in time. A key that does not see all accounts gets no
 	// delay that depends on who else holds a grant.
 	Delays []RevocationDelay `json:"delays,omitempty"`
+}
+
+// UnrevokedIntegration is an integration with a grant that may have outlived a deletion.
+type UnrevokedIntegration struct {
+	// The integration's id. A tenant's own integration is deleted with the tenant.
+	Integration string `json:"integration"`
+	// The provider's id in the catalogue, or `custom`. It is empty if it is no longer known.
+	Provider string `json:"provider"`
+	// The provider's page on which a person can remove an app's access, if it is known.
+	HelpURL string `json:"help_url,omitempty"`
 }
 
 // DeletionReceipt is the confirmation that a tenant, or one of its users, was deleted.

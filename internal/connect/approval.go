@@ -1,6 +1,7 @@
 package connect
 
 import (
+	"cmp"
 	"context"
 	"crypto/subtle"
 	"errors"
@@ -119,6 +120,8 @@ func (c *Connect) offerApproval(name string, r *record, v *verdict, failure *mod
 	r.Approval.ReportedAt = time.Time{} // An earlier report has not helped, so the next one is news.
 	if offered := c.approvalOf(name, r); offered != nil {
 		failure.ApprovalURL, failure.ApprovalRequired = offered.URL, offered.Required
+		message := cmp.Or(v.errorDescription(), failure.ProviderMessage)
+		r.noteFailure(Failure{At: failure.At, Reason: failure.Reason, Message: message, ApprovalOffered: true, ApprovalRequired: offered.Required})
 	}
 }
 

@@ -90,6 +90,13 @@ func TestWhichFailuresOfferAnApproval(t *testing.T) {
 				if e := r.kv.Events()[0]; e.ApprovalURL != want.URL || e.ApprovalRequired != want.Required {
 					t.Errorf("event %+v, want %+v", e, want)
 				}
+				attempts, err := r.Attempts(crm.Tenant, func(*Link) bool { return true })
+				if err != nil || len(attempts) != 1 || len(attempts[0].Failures) != 1 {
+					t.Fatalf("attempts %+v, %v", attempts, err)
+				}
+				if f := attempts[0].Failures[0]; f.ApprovalOffered != c.offered || f.ApprovalRequired != c.required || f.Message != c.description {
+					t.Errorf("support staff see %+v", f)
+				}
 			})
 		})
 	}

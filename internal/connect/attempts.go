@@ -43,6 +43,9 @@ type Failure struct {
 	Reason string    `json:"reason"` // as in the event
 	// Message is the provider's explanation. That of a callback has passed through the person's browser.
 	Message string `json:"message,omitempty"`
+	// ApprovalOffered is set if the person got a link for their administrator, and ApprovalRequired as in [Approval].
+	ApprovalOffered  bool `json:"approval_offered,omitempty"`
+	ApprovalRequired bool `json:"approval_required,omitempty"`
 }
 
 // Progress is what has happened with a link.
@@ -143,7 +146,8 @@ func (r *record) stage() Stage {
 	return StageCreated
 }
 
-// noteFailure remembers a failure. It replaces the last one if that has the same reason.
+// noteFailure remembers a failure. It replaces the last one if that has the same reason. Of several notes about one
+// failure, the first counts.
 func (r *record) noteFailure(f Failure) {
 	if last := len(r.Failures) - 1; last >= 0 && r.Failures[last].Reason == f.Reason {
 		if r.Failures[last].At.Equal(f.At) {

@@ -1171,6 +1171,10 @@ export type ConnectFailure = {
   reason: string
   /** The provider's explanation. It is untrusted text, which may have passed through the person's browser. */
   provider_message?: string
+  /** Whether the person got an approval link to forward to their administrator. */
+  approval_offered?: boolean
+  /** Whether the provider has said that an administrator must approve your app. */
+  approval_required?: boolean
 }
 
 /** An integration that the customer can connect. */
@@ -3986,6 +3990,8 @@ export type TenantDeletion = {
   done_at: (string | null)
   /** The number of the accounts' other grants with each outcome. These are grants that were replaced or refused. All outcomes but `revoked` are reasons why a grant may still be valid. `not_counted` is a number of accounts, which may have had further grants before grantd counted them. */
   other_grants?: Record<string, number>
+  /** Where a grant may still be valid, so that the customer can remove your app there. The list is complete when the deletion is done. It is absent if a release before 1.5.0 has done the deletion. */
+  unrevoked?: Array<UnrevokedIntegration>
   /** What is left, and until when. It is absent until the deletion is done. */
   remains?: Array<Remainder>
   /** Why revocations of the selected grants fail or wait. Only a GET returns this field, until the stage is `done`. It leaves out the shards whose leaders have not answered in time. A key that does not see all accounts gets no delay that depends on who else holds a grant. */
@@ -4119,6 +4125,16 @@ export type TracedObject = {
   at: string
   /** Whether this is the calling key. */
   caller?: boolean
+}
+
+/** An integration with a grant that may have outlived a deletion. */
+export type UnrevokedIntegration = {
+  /** The integration's id. A tenant's own integration is deleted with the tenant. */
+  integration: string
+  /** The provider's id in the catalogue, or `custom`. It is empty if it is no longer known. */
+  provider: string
+  /** The provider's page on which a person can remove an app's access, if it is known. */
+  help_url?: string
 }
 
 /** Says that callers cannot use an active account, or a part of it. */

@@ -30,6 +30,9 @@ type Job struct {
 	Grants map[model.GrantOutcome]int `json:"grants,omitempty"`
 	// OtherGrants sums up the accounts' [model.OtherGrants], and Accountless.
 	OtherGrants map[string]int `json:"other_grants,omitempty"`
+	// Unrevoked has the provider of each integration at which a deletion has left a grant that may be valid. Releases
+	// up to 1.4.0 drop it when they write the job.
+	Unrevoked map[string]string `json:"unrevoked,omitempty"`
 	// Accountless counts the grants without an account that may be valid.
 	// AccountlessClosed is set by [Job.CloseAccountless].
 	Accountless       map[string]int `json:"accountless,omitempty"`

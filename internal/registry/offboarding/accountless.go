@@ -82,7 +82,12 @@ func (o *Offboarding) closeAccountless(ctx context.Context, j jobs.Job) error {
 		return err
 	}
 	if len(counts) > 0 || len(j.Accountless) > 0 {
-		if err := o.advance(ctx, j, func(now *jobs.Job) { now.CloseAccountless(counts.Sum()) }); err != nil {
+		providers := o.providersOf(counts)
+		err := o.advance(ctx, j, func(now *jobs.Job) {
+			now.CloseAccountless(counts.Sum())
+			noteUnrevoked(now, providers)
+		})
+		if err != nil {
 			return err
 		}
 	}
@@ -98,11 +103,9 @@ func (o *Offboarding) listAccountless(counts accountless.Counts) (lines []wire.G
 		return cmp.Or(cmp.Compare(a.Tenant, b.Tenant), cmp.Compare(a.Integration, b.Integration))
 	}
 	for _, owner := range slices.SortedFunc(maps.Keys(counts), byName) {
-		line := wire.GrantsWithoutAccount{Tenant: owner.Tenant, Integration: owner.Integration, OtherGrants: counts[owner]}
-		if in, ok := o.Owned.Integrations.Integration(owner.Integration); ok {
-			line.HelpURL = in.Entry.GrantsPageURL
-		}
-		lines = append(lines, line)
+		lines = append(lines, wire.GrantsWithoutAccount{
+			Tenant: owner.Tenant, Integration: owner.Integration, OtherGrants: counts[owner], HelpURL: o.helpURL(owner.Integration, ""),
+		})
 	}
 	return lines
 }

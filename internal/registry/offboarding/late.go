@@ -50,6 +50,9 @@ func (r *outcomeReader) countIfLate(ctx context.Context, a model.AccountView) (i
 		now.Accounts++
 		now.Grants = withCounts(now.Grants, map[model.GrantOutcome]int{out.Outcome: 1})
 		now.OtherGrants = withCounts(now.OtherGrants, out.others)
+		if mayLeaveGrant(out.Outcome, out.others) {
+			noteUnrevoked(now, map[string]string{a.Integration: a.Provider})
+		}
 	})
 	return err == nil, err
 }

@@ -2,6 +2,7 @@ package offboarding
 
 import (
 	"context"
+	"maps"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
@@ -31,10 +32,10 @@ func (o *Offboarding) countOutcomes(ctx context.Context, j jobs.Job, w *work) er
 	if err != nil {
 		return err
 	}
-	counts := tally{of: make(map[model.GrantOutcome]int), others: make(map[string]int)}
+	counts := tally{of: make(map[model.GrantOutcome]int), others: make(map[string]int), unrevoked: make(map[string]string)}
 	err = each(page.Accounts, func(a model.AccountView) error {
 		out, err := w.outcomes.outcome(ctx, a)
-		counts.add(&out)
+		counts.add(&a.Account, &out)
 		if err != nil || !out.needsDisconnect {
 			return err
 		}
@@ -45,6 +46,7 @@ func (o *Offboarding) countOutcomes(ctx context.Context, j jobs.Job, w *work) er
 		return err
 	}
 	addCounts(w.others, counts.others)
+	maps.Copy(w.unrevoked, counts.unrevoked)
 	w.lastDisconnect = instant.Max(w.lastDisconnect, counts.lastDisconnect)
 	addCounts(w.grants, counts.of)
 	w.after = page.Next
@@ -76,6 +78,7 @@ func (o *Offboarding) countOutcomes(ctx context.Context, j jobs.Job, w *work) er
 		switch {
 		case !settled:
 		case now.Deletes():
+			noteUnrevoked(now, w.unrevoked)
 			beginRemoval(now, w.lastDisconnect)
 		default:
 			now.Stage, now.DoneAt = jobs.StageDone, time.Now().UTC()

@@ -145,13 +145,8 @@ func (o *Offboarding) grant(a model.AccountView, status model.RevocationStatus, 
 	if len(others) > 0 {
 		g.OtherGrants = &others
 	}
-	if !status.Outcome.MayBeValid() && model.CountLiving(others) == 0 && others[string(model.OtherNotCounted)] == 0 {
-		return g
-	}
-	if in, ok := o.Owned.Integrations.Integration(a.Integration); ok {
-		g.HelpURL = in.Entry.GrantsPageURL
-	} else if p, ok := o.Owned.Integrations.Provider(a.Provider); ok {
-		g.HelpURL = p.GrantsPageURL
+	if mayLeaveGrant(status.Outcome, others) {
+		g.HelpURL = o.helpURL(a.Integration, a.Provider)
 	}
 	return g
 }

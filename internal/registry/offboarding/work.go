@@ -45,6 +45,7 @@ type work struct {
 	grants         map[model.GrantOutcome]int
 	others         map[string]int
 	accountless    map[string]int
+	unrevoked      map[string]string // as in [jobs.Job]
 	lastDisconnect time.Time
 	outcomes       *outcomeReader
 	settled        bool          // no grant was pending in the last pass
@@ -172,16 +173,20 @@ type tally struct {
 	mu             sync.Mutex
 	of             map[model.GrantOutcome]int
 	others         map[string]int
+	unrevoked      map[string]string
 	lastDisconnect time.Time
 }
 
-func (t *tally) add(out *accountOutcome) {
+func (t *tally) add(a *model.Account, out *accountOutcome) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if out.Outcome != "" {
 		t.of[out.Outcome]++
 	}
 	addCounts(t.others, out.others)
+	if mayLeaveGrant(out.Outcome, out.others) {
+		t.unrevoked[a.Integration] = a.Provider
+	}
 	t.lastDisconnect = instant.Max(t.lastDisconnect, out.disconnectedAt)
 }
 
@@ -191,6 +196,7 @@ func (w *work) startPass() {
 	w.began = time.Now()
 	w.seen = 0
 	w.others = make(map[string]int)
+	w.unrevoked = make(map[string]string)
 	w.grants = make(map[model.GrantOutcome]int)
 }
 

@@ -61,7 +61,9 @@ func connectAttemptOf(a connect.Attempt) wire.ConnectAttempt {
 		Stage: string(a.Stage), At: wire.At(a.At), Ended: a.Ended, Failures: []wire.ConnectFailure{},
 	}
 	for _, f := range slices.Backward(a.Failures) {
-		shown.Failures = append(shown.Failures, wire.ConnectFailure{At: wire.At(f.At), Reason: f.Reason, ProviderMessage: f.Message})
+		shown.Failures = append(shown.Failures, wire.ConnectFailure{
+			At: wire.At(f.At), Reason: f.Reason, ProviderMessage: f.Message, ApprovalOffered: f.ApprovalOffered, ApprovalRequired: f.ApprovalRequired,
+		})
 	}
 	return shown
 }

@@ -195,22 +195,23 @@ func (a *api) getTenantDeletion(req *request) error {
 	if err != nil {
 		return err
 	}
-	shown := deletionOf(j)
+	shown := a.deletionOf(j)
 	shown.Delays = req.delaysOf(&req.ctx, j)
 	return req.json(http.StatusOK, shown)
 }
 
 func (req *request) deletion(j jobs.Job) error {
 	if j.Stage == jobs.StageDone {
-		return req.json(http.StatusOK, deletionOf(j))
+		return req.json(http.StatusOK, req.a.deletionOf(j))
 	}
-	return req.json(http.StatusAccepted, deletionOf(j))
+	return req.json(http.StatusAccepted, req.a.deletionOf(j))
 }
 
-func deletionOf(j jobs.Job) wire.TenantDeletion {
+func (a *api) deletionOf(j jobs.Job) wire.TenantDeletion {
 	return wire.TenantDeletion{
 		Tenant: j.Tenant, User: j.User, Stage: string(j.Stage), Accounts: j.Accounts, Grants: jobs.GrantCounts(j.Grants),
 		AskedAt: wire.At(j.AskedAt), AskedBy: j.AskedBy, DoneAt: wire.At(j.DoneAt), Remains: j.Remains(), OtherGrants: j.OtherGrants,
+		Unrevoked: a.Offboarding.Unrevoked(j),
 	}
 }
 

@@ -114,6 +114,7 @@ type Offboarding interface {
 	Report(ctx context.Context, j jobs.Job, to io.Writer) error
 	DeleteTenant(ctx context.Context, tenant, by string, again bool) (jobs.Job, error)
 	DeleteUser(ctx context.Context, tenant, user, by string, again bool) (jobs.Job, error)
+	Unrevoked(j jobs.Job) []wire.UnrevokedIntegration
 }
 
 // Revocations asks the shards' leaders about the grants that grantd has given up. Methods may be called concurrently
