@@ -17,6 +17,7 @@ import (
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/flags"
 	"github.com/grantd/grantd/internal/cli/command/output"
+	"github.com/grantd/grantd/internal/operations/display/checktext"
 	"github.com/grantd/grantd/internal/util/input/clean"
 	"github.com/grantd/grantd/wire"
 )
@@ -144,9 +145,7 @@ func checkOutcome(check wire.IntegrationCheck) error {
 }
 
 // checkLabel returns the name of a step, a topic or a result as people read it.
-func checkLabel(name string) string {
-	return strings.NewReplacer("api_", "API ", "_", " ").Replace(output.Plain(name))
-}
+func checkLabel(name string) string { return checktext.Topic(output.Plain(name)) }
 
 // printWrapped prints a text after a label. Further lines begin below the text.
 func printWrapped(w io.Writer, label, text string) {
@@ -203,6 +202,9 @@ func printCheckFindings(in *command.Input, plan, check wire.IntegrationCheck) {
 			fmt.Fprintf(w, "  %s %s\n", label, overrideCommand(in, check.Integration, f.Override))
 		}
 	}
+	summary := checktext.Summarise(check.Findings)
+	fmt.Fprintln(w)
+	printWrapped(w, "Result:", summary.Title+". "+summary.Gaps)
 	if len(check.Overrides) > 0 {
 		fmt.Fprintf(w, "\nTo correct the differences, run:\n\n  %s\n", overrideCommand(in, check.Integration, check.Overrides))
 	}

@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -18,6 +19,8 @@ import (
 	"github.com/grantd/grantd/internal/cli/command/flags"
 	"github.com/grantd/grantd/internal/cli/command/outfile"
 	"github.com/grantd/grantd/internal/cli/command/output"
+	"github.com/grantd/grantd/internal/operations/display/rating"
+	"github.com/grantd/grantd/internal/operations/display/revocationtext"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -112,8 +115,8 @@ type deletionTarget struct {
 	accounts        client.AccountFilter
 	start, progress func(context.Context) (wire.TenantDeletion, error)
 	receipt         func(context.Context, io.Writer) error
-	// ifNoAccounts is called before the question if there are no accounts. It may be nil.
-	ifNoAccounts func(context.Context) error
+	// review is called before the question, with the number of accounts. It may be nil.
+	review func(ctx context.Context, accounts int) error
 }
 
 // delete checks what it can before anything is deleted, and asks for confirmation.
@@ -132,8 +135,8 @@ func (o *deleteFlags) delete(ctx context.Context, in *command.Input, c *client.C
 			return err
 		}
 	}
-	if count.total == 0 && target.ifNoAccounts != nil {
-		if err := target.ifNoAccounts(ctx); err != nil {
+	if target.review != nil {
+		if err := target.review(ctx, count.total); err != nil {
 			return err
 		}
 	}
@@ -209,6 +212,20 @@ func (o *deleteFlags) follow(ctx context.Context, in *command.Input, target dele
 			return err
 		}
 	}
+	in.Warn(unrevokedWarnings(d))
 	return output.Show(in.Stdout, false, d, withOtherGrants(d.OtherGrants,
 		[]string{"deleted", target.name}, []string{"at", output.Time(d.DoneAt)}, []string{"accounts", strconv.Itoa(d.Accounts)}, []string{"grants", counts(d.Grants)})...)
+}
+
+// unrevokedWarnings says where the grants of a finished deletion may still be valid.
+func unrevokedWarnings(d wire.TenantDeletion) []string {
+	if revocationtext.RateDeletion(d) == rating.Good {
+		return nil
+	}
+	var places []string
+	for _, u := range d.Unrevoked {
+		places = append(places, strings.TrimSuffix(u.Integration+" ("+u.HelpURL+")", " ()"))
+	}
+	where := cmp.Or(strings.Join(places, ", "), "all that they have used")
+	return []string{"Some grants may still be valid. " + revocationtext.RemoveTheApp + ": " + where}
 }

@@ -5,11 +5,14 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"github.com/spf13/pflag"
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/cli/command"
+	"github.com/grantd/grantd/internal/operations/display/connectiontext"
+	"github.com/grantd/grantd/internal/operations/display/profiletext"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -19,6 +22,7 @@ func UsersCommand() command.Command {
 
 func usersDelete() command.Command {
 	var o deleteFlags
+	var includeTakenOver bool
 	return command.Command{
 		Name:  "delete",
 		Args:  []string{"TENANT", "USER"},
@@ -28,8 +32,12 @@ alone. The cluster finishes the work even if the command is interrupted or a nod
 can run the command again to see the progress.
 
 If you have deleted this user before, and they have got new accounts since, the command deletes
-nothing unless you add --again.`,
-		Flags: func(fs *pflag.FlagSet) { o.register(fs, "user") },
+nothing unless you add --again. It also deletes nothing if another person has taken over one of
+the user's accounts, unless you add --include-taken-over.`,
+		Flags: func(fs *pflag.FlagSet) {
+			o.register(fs, "user")
+			fs.BoolVar(&includeTakenOver, "include-taken-over", false, "also delete the accounts that another person has taken over, and revoke that person's grants")
+		},
 		Call: func(ctx context.Context, in *command.Input, c *client.Client) error {
 			tenant, user := in.Args[0], in.Args[1]
 			if tenant == "" || user == "" {
@@ -45,10 +53,42 @@ nothing unless you add --again.`,
 				progress: func(ctx context.Context) (wire.TenantDeletion, error) { return c.UserDeletion(ctx, tenant, user) },
 				receipt:  func(ctx context.Context, to io.Writer) error { return c.UserReceipt(ctx, tenant, user, to) },
 
-				ifNoAccounts: func(ctx context.Context) error { return warnIfUnknownUser(ctx, in, c, tenant, user) },
+				review: func(ctx context.Context, accounts int) error {
+					if accounts == 0 {
+						return warnIfUnknownUser(ctx, in, c, tenant, user)
+					}
+					return reviewTakeovers(ctx, in, c, tenant, user, includeTakenOver || o.dryRun)
+				},
 			})
 		},
 	}
+}
+
+// reviewTakeovers names the accounts of a user that another person has taken over. It refuses them unless they are
+// accepted, or the deletion has begun already.
+func reviewTakeovers(ctx context.Context, in *command.Input, c *client.Client, tenant, user string, isAccepted bool) error {
+	var certain, possible []string
+	for a, err := range c.AllAccounts(ctx, client.AccountFilter{Tenant: tenant, User: user, Limit: command.PageSize}) {
+		switch {
+		case err != nil:
+			return err
+		case connectiontext.IsTakenOver(a):
+			certain = append(certain, strings.TrimSuffix(a.Name()+" ("+profiletext.Holder(a.Holder)+")", " ()"))
+		case connectiontext.MayBeTakenOver(a):
+			possible = append(possible, a.Name())
+		}
+	}
+	if len(possible) > 0 {
+		in.Warn([]string{"These accounts may have been taken over: " + strings.Join(possible, ", ") + ". " + connectiontext.UnnamedHolder})
+	}
+	if len(certain) == 0 {
+		return nil
+	}
+	in.Warn([]string{"Another person has taken over " + strings.Join(certain, ", ") + ". " + connectiontext.TakeoverConsequence + " " + connectiontext.TakeoverAdvice})
+	if d, err := c.UserDeletion(ctx, tenant, user); isAccepted || err == nil && d.Stage != wire.StageDone {
+		return nil
+	}
+	return command.Usagef("nothing was deleted; to delete these accounts with the user, add --include-taken-over")
 }
 
 // warnIfUnknownUser warns of a user without accounts whose id may be mistyped. grantd has no list of users, so it
