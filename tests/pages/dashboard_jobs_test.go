@@ -71,7 +71,7 @@ func (u formUser) wants(p httpbrowser.Page, texts ...string) {
 func (u formUser) results(batch httpbrowser.Page) map[string][]string {
 	u.T.Helper()
 	u.Eventually(func() error {
-		if p := u.open(batch.URL.RequestURI()); !strings.Contains(p.Body, "Finished: ") {
+		if p := u.open(batch.URL.RequestURI()); !strings.Contains(p.Body, "Finished: ") || strings.Contains(p.Body, "data-live") {
 			return fmt.Errorf("the batch has not finished: %s", p)
 		}
 		return nil
@@ -177,10 +177,10 @@ func (u formUser) disconnectsOnlyWhatWasConfirmed() {
 	u.importGrant("leaving", "reconnected", "2")
 
 	batch := u.submit(asked, action)
-	if got := u.results(batch); len(got) != 3 || got["same"][0] != "succeeded" || got["refreshed"][0] != "succeeded" || got["reconnected"][0] != "skipped" {
+	if got := u.results(batch); len(got) != 3 || got["same"][0] != "not_revoked" || got["refreshed"][0] != "not_revoked" || got["reconnected"][0] != "skipped" {
 		u.T.Errorf("the results are %q", got)
 	}
-	u.wants(u.open(batch.URL.RequestURI()), "2 succeeded, 0 failed, 1 left alone", "Not included: 1 account")
+	u.wants(u.open(batch.URL.RequestURI()), "0 succeeded, 0 failed, 1 left alone, 2 disconnected but not revoked", "Not included: 1 account")
 	u.wantsStates("leaving", map[string]string{"same": wire.StateDisconnected, "refreshed": wire.StateDisconnected, "reconnected": wire.StateActive, "later": wire.StateActive})
 
 	u.importGrant("leaving", "same", "3")

@@ -8,6 +8,8 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/operations/display/connectiontext"
+	"github.com/grantd/grantd/internal/operations/display/rating"
+	"github.com/grantd/grantd/internal/operations/display/revocationtext"
 	"github.com/grantd/grantd/internal/operations/display/usetext"
 	"github.com/grantd/grantd/internal/operations/reactivation"
 	"github.com/grantd/grantd/wire"
@@ -24,6 +26,11 @@ type accountBody struct {
 	Scopes  []scope
 	History []historyLine
 	Older   string // the cursor of the older part of the history; empty: none
+
+	// Unrevoked is set for a disconnected account with a grant that may still be valid.
+	Unrevoked *unrevoked
+	// IsLive is set if the page waits for a revocation.
+	IsLive bool
 
 	Connections []connectionEntry
 	// ConnectionCoverage says whether Connections may lack entries.
@@ -59,8 +66,9 @@ type historyLine struct {
 }
 
 type connectionEntry struct {
-	At          wire.Time
-	Label, Look string
+	At    wire.Time
+	Label string
+	Look  rating.Rating
 }
 
 // connectionsOf returns the entries of a log, which may be nil.
@@ -71,7 +79,7 @@ func connectionsOf(log *wire.ConnectionLog) (all []connectionEntry) {
 	for _, e := range log.Entries {
 		entry := connectionEntry{At: e.At, Label: connectiontext.Label(e.What)}
 		if e.What == wire.ConnectionHolderChanged {
-			entry.Look = "warn"
+			entry.Look = rating.Warning
 		}
 		all = append(all, entry)
 	}
@@ -124,6 +132,13 @@ func (v *visit) showAccount(code int, link *madeLink) error {
 	}
 	if v.key.User != "" && a.User == "" { // a user cannot change a shared account
 		b.MayLink, b.MayWrite = false, false
+	}
+	if a.State == wire.StateDisconnected && revocationtext.RateAccount(a.Revocations) != rating.Good {
+		b.Unrevoked = v.unrevokedAt(map[string]string{a.Integration: a.Provider})
+		b.IsLive = isBeingRevoked(a) && v.r.Method == http.MethodGet
+	}
+	if a.State == wire.StateActive && b.Status.Look != rating.Unknown {
+		b.Mark.Look = rating.Worst(b.Mark.Look, b.Status.Look)
 	}
 	markUnused(b.Scopes, v.reviewed(a.Integration))
 	for _, line := range history.History {
@@ -226,7 +241,7 @@ func (v *visit) disconnectAccount() error {
 	if _, err := v.api().Disconnect(v.r.Context(), name); err != nil {
 		return v.stay(err)
 	}
-	return v.back(accountPath(name), "disconnected")
+	return v.back(accountPath(name), "")
 }
 
 // stay shows the account, and what did not work.

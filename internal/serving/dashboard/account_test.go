@@ -37,7 +37,7 @@ func TestAnAccountWithAWithheldScopeIsNotGreen(t *testing.T) {
 		{[]string{"calendar"}, true, "warn", "A new link"},
 	} {
 		a := wire.Account{State: wire.StateActive, Type: wire.TypeOAuth2, RequestedScopes: append([]string{"mail"}, tc.missing...), MissingScopes: tc.missing, Resting: tc.resting}
-		if s := (accountFacts{Account: a}).status(); s.Look != tc.look || !strings.Contains(s.Text, tc.says) {
+		if s := (accountFacts{Account: a}).status(); string(s.Look) != tc.look || !strings.Contains(s.Text, tc.says) {
 			t.Errorf("without %q, the status is %+v", tc.missing, s)
 		}
 	}

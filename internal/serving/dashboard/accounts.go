@@ -252,7 +252,7 @@ type sureBody struct {
 // disconnects asks before accounts are disconnected, on a page below path.
 func disconnects(path string, names ...string) sureBody {
 	return sureBody{
-		Text:   "The tokens are destroyed, and the grant is revoked at the provider. The customer must authorise again to connect anew.",
+		Text:   "The tokens are destroyed, and grantd asks the provider to revoke the grant. The customer must authorise again to connect anew.",
 		Button: "Disconnect", Action: path + "/disconnect", Accounts: names, Back: path,
 	}
 }

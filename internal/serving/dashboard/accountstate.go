@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/operations/display/rating"
 	"github.com/grantd/grantd/internal/operations/display/waittext"
 	"github.com/grantd/grantd/wire"
 )
@@ -18,22 +19,30 @@ import (
 func accountMark(a wire.Account) status {
 	switch {
 	case a.Incident != "":
-		return status{Look: "warn", Mark: "in an incident"}
+		return status{Look: rating.Warning, Mark: "in an incident"}
 	case a.State != wire.StateActive:
 	case a.Observed && hasExpired(a):
-		return status{Look: "bad", Mark: "token expired"}
+		return status{Look: rating.Bad, Mark: "token expired"}
 	case credentialTypeOf(a).Stored && hasExpired(a):
-		return status{Look: "bad", Mark: "expired"}
+		return status{Look: rating.Bad, Mark: "expired"}
 	case a.Unusable != nil:
 		return unusableMark(a.Unusable)
 	case !a.CallsFailingSince.IsZero():
-		return status{Look: "bad", Mark: "calls fail"}
+		return status{Look: rating.Bad, Mark: "calls fail"}
 	case !a.CredentialExpiresAt.IsZero():
-		return status{Look: "warn", Mark: "expires " + relative(time.Until(a.CredentialExpiresAt.Time))}
-	case a.Resting && a.Wait == nil:
-		return status{Look: look(a.State), Mark: "resting"}
+		return status{Look: rating.Warning, Mark: "expires " + relative(time.Until(a.CredentialExpiresAt.Time))}
 	}
-	return status{Look: look(a.State), Mark: codeLabel(a.State)}
+	s := status{Look: rating.Rating(look(a.State)), Mark: codeLabel(a.State)}
+	if a.State != wire.StateActive {
+		return s
+	}
+	if a.Resting && a.Wait == nil {
+		s.Mark = "resting"
+	}
+	if own := (accountFacts{Account: a}).status(); own.Look != rating.Unknown { // Without the entry, much is not known.
+		s.Look = rating.Worst(s.Look, own.Look)
+	}
+	return s
 }
 
 // hasExpired reports whether the token or key that callers get is past its expiry.
@@ -62,7 +71,7 @@ func (a accountFacts) status() status {
 	if a.Wait == nil {
 		return cmp.Or(s, a.unremarkable())
 	}
-	s = cmp.Or(s, status{Look: "warn", Title: "Waiting"})
+	s = cmp.Or(s, status{Look: rating.Warning, Title: "Waiting"})
 	s.Text = strings.TrimSpace(s.Text + " " + sentence(waittext.Account(*a.Wait)))
 	return s
 }
@@ -73,7 +82,7 @@ func (a accountFacts) inIncident() status {
 		return status{}
 	}
 	s := status{
-		Look: "warn", Title: "In an incident: wait for grantd's retries",
+		Look: rating.Warning, Title: "In an incident: wait for grantd's retries",
 		Text: "The " + credentialTypeOf(a.Account).noun + " was refused (" + a.Reason + "). " + model.IncidentAdvice,
 		Fix:  "/ui/accounts" + incidentSelection(a.Incident), FixName: "Show the refused accounts",
 	}
@@ -86,7 +95,7 @@ func (a accountFacts) inIncident() status {
 func (a accountFacts) notActive() status {
 	switch a.State {
 	case wire.StateNeedsReauth:
-		s := status{Look: "bad", Title: "Needs reauth: " + credentialTypeOf(a.Account).repair, Text: causeOf(a.Reason)}
+		s := status{Look: rating.Bad, Title: "Needs reauth: " + credentialTypeOf(a.Account).repair, Text: causeOf(a.Reason)}
 		if _, known := causes[a.Reason]; !known && a.Type != wire.TypeOAuth2 {
 			s.Text = "The " + credentialTypeOf(a.Account).noun + " no longer works. The reason is: " + cmp.Or(a.Reason, "not known") + "."
 		}
@@ -99,7 +108,9 @@ func (a accountFacts) notActive() status {
 		}
 		return s
 	case wire.StateDisconnected:
-		return status{Title: "Disconnected", Text: "Callers no longer get its credentials. A new link connects the account again."}
+		grants := ofGivenUpGrants(a.Revocations)
+		text := strings.TrimSpace("Its credentials are destroyed. "+grants.Text) + " A new link connects the account again."
+		return status{Look: rating.Worst(rating.Unknown, grants.Look), Title: "Disconnected", Text: text}
 	case wire.StatePending:
 		return status{Title: "Not connected yet", Text: "The customer has not connected it."}
 	}
@@ -111,16 +122,16 @@ func (a accountFacts) leftToAnother() status {
 	var s status
 	switch {
 	case !a.AdoptedAt.IsZero(), a.Handover.Is(wire.HandoverAdopting):
-		s = status{Look: "warn", Title: "Being adopted", Text: "The system that refreshes it was told to stop. Run grantd accounts adopt again: until that ends, nothing refreshes the account."}
+		s = status{Look: rating.Warning, Title: "Being adopted", Text: "The system that refreshes it was told to stop. Run grantd accounts adopt again: until that ends, nothing refreshes the account."}
 	case a.Handover.Undelivered():
-		s = status{Look: "warn", Title: "Being handed back", Text: "grantd has stopped refreshing it, and the other system is not known to have its tokens. Run grantd accounts hand-back again."}
+		s = status{Look: rating.Warning, Title: "Being handed back", Text: "grantd has stopped refreshing it, and the other system is not known to have its tokens. Run grantd accounts hand-back again."}
 	case a.Observed && hasExpired(a.Account):
 		s = status{Title: "Observed, and its token has expired", Text: "Another system refreshes this account, and has brought no newer token. Import its current tokens, or take it over with grantd accounts adopt."}
 	case a.Observed:
 		s = status{Title: "Observed", Text: "Another system refreshes it. grantd returns the access token that it has."}
 	}
 	if s.Title != "" && hasExpired(a.Account) {
-		s.Look, s.Text = "bad", "Callers have got an error since "+dayAndTime(a.ExpiresAt)+". "+s.Text
+		s.Look, s.Text = rating.Bad, "Callers have got an error since "+dayAndTime(a.ExpiresAt)+". "+s.Text
 	}
 	return s
 }
@@ -130,16 +141,16 @@ func (a accountFacts) stoppedWithOthers() status {
 	in, stored := a.integration, credentialTypeOf(a.Account).Stored
 	switch {
 	case !in.PausedAt.IsZero():
-		return status{Look: "warn", Title: "The integration is paused", Text: wayOf(in, a.entry).pauseMessage(in)}
+		return status{Look: rating.Warning, Title: "The integration is paused", Text: wayOf(in, a.entry).pauseMessage(in)}
 	case !in.HeldAt.IsZero() && !stored:
-		return status{Look: "warn", Title: "The integration's refreshes are held", Text: heldMessage(in)}
+		return status{Look: rating.Warning, Title: "The integration's refreshes are held", Text: heldMessage(in)}
 	case in.State == wire.IntegrationMisconfigured:
 		text := "No account of " + in.ID + " gets a new token: "
 		if stored {
 			text = "The cause lies with " + in.ID + ", and not with this account: "
 		}
 		return status{
-			Look: "bad", Title: "The provider refuses the integration", Text: text + in.Reason + ". The customer need not do anything.",
+			Look: rating.Bad, Title: "The provider refuses the integration", Text: text + in.Reason + ". The customer need not do anything.",
 			Fix: integrationPath(in.ID), FixName: "Correct the integration",
 		}
 	}
@@ -149,7 +160,7 @@ func (a accountFacts) stoppedWithOthers() status {
 			f := providerFinding(evidence{Finding: found[0]})
 			title, text = f.Title, f.Cause
 		}
-		return status{Look: "bad", Title: title, Text: text}
+		return status{Look: rating.Bad, Title: title, Text: text}
 	}
 	return status{}
 }
@@ -163,20 +174,20 @@ func (a accountFacts) ownFailure() status {
 		if i := slices.IndexFunc(a.history, func(l wire.HistoryLine) bool { return l.What == "refresh_failed" }); i >= 0 && a.history[i].Reason != "" {
 			text = "The provider says " + a.history[i].Reason + ". " + text
 		}
-		return status{Look: "warn", Title: "Refreshes fail, " + strconv.Itoa(a.Failures) + " so far", Text: text}
+		return status{Look: rating.Warning, Title: "Refreshes fail, " + strconv.Itoa(a.Failures) + " so far", Text: text}
 	case a.Replica:
-		return status{Look: "warn", Title: "Not current", Text: "The node that leads this account's shard does not answer. This is what another node knows."}
+		return status{Look: rating.Warning, Title: "Not current", Text: "The node that leads this account's shard does not answer. This is what another node knows."}
 	case a.LastCheck != nil && a.LastCheck.Result == wire.CheckRefused:
-		return status{Look: "bad", Title: "The provider refused the " + t.noun, Text: "That was in the check of " + dayAndTime(a.LastCheck.At) + ". grantd checks again within minutes, and does not give the account up after one refusal."}
+		return status{Look: rating.Bad, Title: "The provider refused the " + t.noun, Text: "That was in the check of " + dayAndTime(a.LastCheck.At) + ". grantd checks again within minutes, and does not give the account up after one refusal."}
 	case t.Stored && hasExpired(a.Account):
-		return status{Look: "bad", Title: "The " + t.noun + " has expired", Text: "It was valid until " + dayAndTime(a.ExpiresAt) + ". A new link asks the customer for another one."}
+		return status{Look: rating.Bad, Title: "The " + t.noun + " has expired", Text: "It was valid until " + dayAndTime(a.ExpiresAt) + ". A new link asks the customer for another one."}
 	case !a.CallsFailingSince.IsZero() && len(a.CallFailures) > 0:
 		return a.callsFail()
 	case len(a.NeededScopes) > 0:
-		return status{Look: "warn", Title: "Works, but lacks scopes", Text: "The provider's API refused requests for lack of scopes. A new link asks the customer for them."}
+		return status{Look: rating.Warning, Title: "Works, but lacks scopes", Text: "The provider's API refused requests for lack of scopes. A new link asks the customer for them."}
 	case !a.CredentialExpiresAt.IsZero():
 		return status{
-			Look: "warn", Title: "The " + t.noun + " expires " + relative(time.Until(a.CredentialExpiresAt.Time)),
+			Look: rating.Warning, Title: "The " + t.noun + " expires " + relative(time.Until(a.CredentialExpiresAt.Time)),
 			Text: "It is valid until " + dayAndTime(a.CredentialExpiresAt) + ", and grantd cannot renew it. A new link asks the customer for another one.",
 		}
 	}
@@ -199,7 +210,7 @@ func (a accountFacts) callsFail() status {
 	}
 	answer := strings.TrimSpace(strconv.Itoa(f.Status) + " " + f.Code)
 	return status{
-		Look: "bad", Title: "Calls fail",
+		Look: rating.Bad, Title: "Calls fail",
 		Text: "All calls through grantd have failed since " + dayAndTime(a.CallsFailingSince) + ", the last with HTTP " + answer + ". " + advice,
 	}
 }
@@ -216,7 +227,7 @@ func (a accountFacts) lacksScopes() status {
 		advice = "A new link asks the customer again, whose administrator may have to allow it first."
 	}
 	return status{
-		Look: "warn", Title: "Some scopes were not granted",
+		Look: rating.Warning, Title: "Some scopes were not granted",
 		Text: "The provider has not granted " + strings.Join(a.withheldScopes(), ", ") + ". Calls that need this access may fail. " + advice,
 	}
 }
@@ -226,21 +237,21 @@ func (a accountFacts) unremarkable() status {
 	t := credentialTypeOf(a.Account)
 	switch {
 	case len(a.CallFailures) > 0 && a.CallFailures[0].EndedAt.IsZero():
-		return status{Look: "warn", Title: "The last call failed", Text: "That was on " + dayAndTime(a.CallFailures[0].LastAt) + ". The next call shows whether the cause is gone."}
+		return status{Look: rating.Warning, Title: "The last call failed", Text: "That was on " + dayAndTime(a.CallFailures[0].LastAt) + ". The next call shows whether the cause is gone."}
 	case len(a.withheldScopes()) > 0:
 		return a.lacksScopes()
 	case !t.Stored && a.LastRefreshAt.IsZero() && len(a.RequestedScopes) == 0:
 		return status{Title: "Not refreshed yet", Text: "The first refresh shows whether the provider accepts these credentials."}
 	case a.Resting:
-		return status{Look: "good", Title: "Resting", Text: "Nobody has used it lately, so grantd lets its token expire and only keeps the grant alive. The next caller waits for one refresh at most."}
+		return status{Look: rating.Good, Title: "Resting", Text: "Nobody has used it lately, so grantd lets its token expire and only keeps the grant alive. The next caller waits for one refresh at most."}
 	case !t.Stored:
-		return status{Look: "good", Title: "Working", Text: "Nothing to do."}
+		return status{Look: rating.Good, Title: "Working", Text: "Nothing to do."}
 	case !a.checkable():
 		return status{Title: "Stored, and not checked", Text: "Callers get the " + t.noun + " as it is. The integration has no request with which grantd could test it."}
 	case a.LastCheck == nil:
 		return status{Title: "No check is known yet", Text: "grantd tests the " + t.noun + " at the provider about once a day."}
 	case a.LastCheck.Result != wire.CheckAccepted:
-		return status{Look: "warn", Title: "The last check had no result", Text: "The provider did not answer, or did not say whether the " + t.noun + " works. grantd checks again by itself."}
+		return status{Look: rating.Warning, Title: "The last check had no result", Text: "The provider did not answer, or did not say whether the " + t.noun + " works. grantd checks again by itself."}
 	}
-	return status{Look: "good", Title: "Working", Text: "The provider accepted the " + t.noun + " on " + dayAndTime(a.LastCheck.At) + ". grantd checks it about once a day."}
+	return status{Look: rating.Good, Title: "Working", Text: "The provider accepted the " + t.noun + " on " + dayAndTime(a.LastCheck.At) + ". grantd checks it about once a day."}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/operations/display/rating"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -41,6 +42,7 @@ var diagnoses = []diagnosis{
 	{"no_token no_code http_404 http_405", "settings", "Check the addresses", "The provider's answer had no code or token. The address of an endpoint may be wrong."},
 	{reasons: "server_error temporarily_unavailable http_429 http_500 http_502 http_503 http_504", text: "The provider reported trouble of its own."},
 	{reasons: "access_denied", text: "The consent was declined at the provider."},
+	{reasons: "consent_required admin_consent_required admin_policy_enforced", text: "The provider did not let this person consent. An administrator of the customer may have to approve your app."},
 	{reasons: "scopes_not_granted", text: "The person signed in, but allowed none of the permissions that the link asked for."},
 	{reasons: "values_refused", text: "The provider refused the key or password that was entered."},
 	{reasons: "values_limited", text: "The key that was entered cannot be used. It may lack a permission."},
@@ -65,6 +67,19 @@ var diagnoses = []diagnosis{
 	{reasons: "grant_replaced", text: "A later consent of the same person or shop has invalidated the tokens."},
 	{reasons: "not_begun not_verified", text: "grantd could not ask the provider. The node's log says why."},
 	{reasons: "interrupted not_stored not_opened", text: "grantd could not finish storing the account. The node's log says why."},
+}
+
+// diagnoseFailure explains a failure. An approval comes first, as on the customer's page, because providers report the need
+// for one with codes that otherwise mean a refusal or a wrong client.
+func diagnoseFailure(f wire.ConnectFailure) diagnosis {
+	const gotLink = " The person got a link to forward to their administrator."
+	switch {
+	case f.ApprovalRequired:
+		return diagnosis{text: "An administrator of the customer must approve your app." + gotLink}
+	case f.ApprovalOffered:
+		return diagnosis{text: "No consent was given. Either the person cancelled, or an administrator of the customer must approve your app: the provider does not say which." + gotLink}
+	}
+	return diagnose(f.Reason)
 }
 
 func diagnose(reason string) diagnosis {
@@ -143,7 +158,11 @@ func (v *visit) firstFailure(in wire.Integration, st wire.Status) (_ wire.EventD
 // integrationStatus adds to [way.status] what the events know, and the way to the correction.
 func (v *visit) integrationStatus(w way, in wire.Integration, st wire.Status) status {
 	if attempt, ok := v.firstFailure(in, st); ok {
-		return v.failureStatus("The last attempt to connect failed", attempt)
+		s := v.failureStatus("The last attempt to connect failed", attempt)
+		if diagnoseFailure(failureOf(attempt)).button == "" { // The integration is not at fault.
+			s.Look = rating.Warning
+		}
+		return s
 	}
 	s := w.status(in, st)
 	if s.Untried && !v.failures.isKnown {
@@ -155,10 +174,14 @@ func (v *visit) integrationStatus(w way, in wire.Integration, st wire.Status) st
 	return s
 }
 
+func failureOf(e wire.EventData) wire.ConnectFailure {
+	return wire.ConnectFailure{Reason: e.Reason, ApprovalOffered: e.ApprovalURL != "", ApprovalRequired: e.ApprovalRequired}
+}
+
 // failureStatus explains a failed attempt, and leads an operator to the field to correct.
 func (v *visit) failureStatus(title string, attempt wire.EventData) status {
-	d := diagnose(attempt.Reason)
-	s := status{Look: "bad", Mark: "attempt failed", Title: title, Text: d.text}
+	d := diagnoseFailure(failureOf(attempt))
+	s := status{Look: rating.Bad, Mark: "attempt failed", Title: title, Text: d.text}
 	if attempt.Reason != "" {
 		s.Text += " The error code is " + attempt.Reason + "."
 	}

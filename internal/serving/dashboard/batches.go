@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/operations/display/rating"
 	"github.com/grantd/grantd/internal/serving/dashboard/batch"
 	"github.com/grantd/grantd/internal/util/input/textfile"
 	"github.com/grantd/grantd/internal/util/time/retry"
@@ -43,33 +44,32 @@ func (b shownBatch) Title() string { return bulkActions[b.Action].Noun }
 // Started returns when the person started the batch.
 func (b shownBatch) Started() wire.Time { return wire.At(b.CreatedAt) }
 
-// Status says how far the batch is.
+// Status says how far the batch is. It knows nothing about the results.
 func (b shownBatch) Status() status {
 	progress := number(b.Finished) + " of " + plural(b.Total, "account")
 	switch {
 	case b.Active():
-		return status{Look: "warn", Title: "Running: " + progress, Text: "You can leave this page. The work goes on, and the list of accounts has a link back to here."}
+		return status{Look: rating.Warning, Title: "Running: " + progress, Text: "You can leave this page. The work goes on, and the list of accounts has a link back to here."}
 	case b.State == batch.Done:
-		return status{Look: "good", Title: "Finished: " + plural(b.Total, "account")}
+		return status{Look: rating.Unknown, Title: "Finished: " + plural(b.Total, "account")}
 	case b.State == batch.Storing:
-		return status{Look: "bad", Title: "Not started", Text: "The selection could not be stored, and no account was changed. Select the accounts again."}
+		return status{Look: rating.Bad, Title: "Not started", Text: "The selection could not be stored, and no account was changed. Select the accounts again."}
 	case b.State == batch.Running:
-		return status{Look: "bad", Title: "Interrupted after " + progress, Text: "The node that did the work has exited, or has lost contact with its cluster. It may have finished up to 100 more accounts. It is safe to resume."}
+		return status{Look: rating.Bad, Title: "Interrupted after " + progress, Text: "The node that did the work has exited, or has lost contact with its cluster. It may have finished up to 100 more accounts. It is safe to resume."}
 	}
-	return status{Look: "warn", Title: "Stopped after " + progress, Text: strings.TrimSpace(b.Reason + " The remaining accounts wait until you resume.")}
+	return status{Look: rating.Warning, Title: "Stopped after " + progress, Text: strings.TrimSpace(b.Reason + " The remaining accounts wait until you resume.")}
 }
 
 // batchBody is the content of a batch's page.
 type batchBody struct {
 	shownBatch
-	Succeeded, Skipped, Failed, Pending int
-	Rows                                []resultRow // the first results, with the failures first
-	Links                               string      // one line for each account
-}
-
-// Unlisted returns how many results are not among the rows.
-func (b batchBody) Unlisted() int {
-	return b.Succeeded + b.Skipped + b.Failed + b.Pending - len(b.Rows)
+	Summary   status
+	Counts    string
+	Rows      []resultRow // the first results, the worst first
+	Unlisted  int         // results that are not among the rows
+	Links     string      // one line for each account
+	Unrevoked *unrevoked  // nil: no grant is left that may be valid
+	IsLive    bool        // the page waits for revocations
 }
 
 // loadBatch returns the batch in the address, with its accounts.
@@ -104,28 +104,36 @@ func (v *visit) dropDeletedLinks(b batch.Batch, items []batch.Item) {
 
 // resultRow is the result of one account, with the account as it is now. If that cannot be read, it has only the ids.
 type resultRow struct {
-	batch.Result
+	batchResult
 	Account wire.Account
 }
 
 // resultRows reads the names of the accounts in some results. It gives up after the timeout, so that the
 // results can be seen while a shard has no leader.
-func (v *visit) resultRows(items []batch.Item, timeout time.Duration) []resultRow {
+func (v *visit) resultRows(results []batchResult, timeout time.Duration) []resultRow {
 	ctx, cancel := context.WithTimeout(v.r.Context(), timeout)
 	defer cancel()
-	api, rows, tenants := v.api(), make([]resultRow, len(items)), make([]string, len(items))
-	for i, item := range items {
-		tenant, id, _ := strings.Cut(item.Account, "/")
-		rows[i], tenants[i] = resultRow{item.Result, wire.Account{Tenant: tenant, ID: id}}, tenant
-		if ctx.Err() != nil {
-			continue
-		}
-		if a, err := api.Account(ctx, item.Account); err == nil && a.CreatedAt.Equal(item.CreatedAt) {
+	api, rows, tenants := v.api(), make([]resultRow, len(results)), make([]string, len(results))
+	for i, r := range results {
+		tenant, id, _ := strings.Cut(r.Account, "/")
+		rows[i], tenants[i] = resultRow{r, wire.Account{Tenant: tenant, ID: id}}, tenant
+		if a, ok := accountOfItem(ctx, api, r.Item); ok {
 			rows[i].Account = a
 		}
 	}
 	v.loadTenants(tenants)
 	return rows
+}
+
+// linksOf returns a line for each account that has got a link.
+func linksOf(results []batchResult) string {
+	var links strings.Builder
+	for _, r := range results {
+		if !r.Link.IsZero() {
+			links.WriteString(r.Account + "\t" + r.Link.Reveal() + "\n")
+		}
+	}
+	return links.String()
 }
 
 // batch answers GET /ui/batches/{id}.
@@ -134,22 +142,21 @@ func (v *visit) batch() error {
 	if err != nil {
 		return err
 	}
-	byOutcome := map[batch.Outcome][]batch.Item{}
-	var links strings.Builder
-	for _, item := range items {
-		byOutcome[item.Outcome] = append(byOutcome[item.Outcome], item)
-		if !item.Link.IsZero() && !found.Active() {
-			links.WriteString(item.Account + "\t" + item.Link.Reveal() + "\n")
-		}
-	}
-	failed, skipped, succeeded := byOutcome[batch.Failed], byOutcome[batch.Skipped], byOutcome[batch.Succeeded]
-	rows := slices.Concat(failed, byOutcome[batch.Pending], skipped, succeeded)
-	b := batchBody{shownBatch{found}, len(succeeded), len(skipped), len(failed), len(byOutcome[batch.Pending]), nil, links.String()}
-	b.Finished = len(rows)
+	results := v.resultsOf(found, items, revocationsTimeout)
+	results = slices.DeleteFunc(results, func(r batchResult) bool { return r.Outcome == "" })
+	slices.SortStableFunc(results, func(a, b batchResult) int { return rating.Compare(b.Look, a.Look) })
+	b := batchBody{shownBatch: shownBatch{found}, Counts: countResults(results)}
+	b.Finished = len(results)
+	b.Summary = summariseBatch(b.shownBatch, results)
 	if found.Active() {
 		v.w.Header().Set("Refresh", "2")
 	} else {
-		b.Rows = v.resultRows(first(rows, accountsAtOnce), time.Second)
+		b.Rows = v.resultRows(first(results, accountsAtOnce), time.Second)
+		b.Unlisted, b.Links = len(results)-len(b.Rows), linksOf(results)
+		b.IsLive = slices.ContainsFunc(results, func(r batchResult) bool { return r.isBeingRevoked })
+		if providers := unrevokedIntegrations(results); len(providers) > 0 {
+			b.Unrevoked = v.unrevokedAt(providers)
+		}
 	}
 	v.subtitle = found.Selection
 	return v.show("batch", b.Title(), b)
@@ -160,7 +167,7 @@ const exportTimeout = 20 * time.Second
 
 // exportBatch answers GET /ui/batches/{id}/results.csv. Each row says whose the account is, so that its link can be sent.
 func (v *visit) exportBatch() error {
-	_, items, err := v.loadBatch()
+	found, items, err := v.loadBatch()
 	if err != nil {
 		return err
 	}
@@ -169,14 +176,16 @@ func (v *visit) exportBatch() error {
 	h.Set("Content-Type", "text/csv; charset=utf-8")
 	h.Set("Content-Disposition", `attachment; filename="results.csv"`)
 	rows := [][]string{{"tenant", "id", "outcome", "note", "link", "tenant name", "name", "integration", "user", "holder name", "holder email"}}
-	for _, r := range v.resultRows(items, exportTimeout) {
+	deadline := time.Now().Add(exportTimeout)
+	results := v.resultsOf(found, items, exportTimeout)
+	for _, r := range v.resultRows(results, time.Until(deadline)) {
 		a := &r.Account
 		if a.CreatedAt.IsZero() {
 			r.Note = strings.TrimSpace(r.Note + " The account was deleted or could not be read, so its names are missing.")
 		}
 		holder := cmp.Or(a.Holder, &wire.Holder{})
 		rows = append(rows, textfile.Cells(
-			a.Tenant, a.ID, string(r.Outcome), r.Note, r.Link.Reveal(), v.tenantNames[a.Tenant], a.DisplayName, a.Integration, a.User, holder.Name, holder.Email))
+			a.Tenant, a.ID, string(r.Outcome), r.Note, r.Link.Reveal(), v.tenantNames[a.Tenant], a.DisplayName, cmp.Or(a.Integration, r.Integration), a.User, holder.Name, holder.Email))
 	}
 	_ = csv.NewWriter(v.w).WriteAll(rows) // a browser that has gone needs no answer
 	return nil

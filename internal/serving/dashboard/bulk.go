@@ -23,6 +23,8 @@ type bulkAction struct {
 	Irreversible bool
 
 	permission string
+	// revokes is set if the result of an account depends on the revocation of its grant.
+	revokes bool
 	// alwaysAsks is set for an action that asks first although it is not irreversible.
 	alwaysAsks bool
 	// applies reports whether an account is counted. If it is nil, all are.
@@ -49,7 +51,7 @@ var bulkActions = map[string]bulkAction{
 		Consequence: "grantd presents each account's stored credential to the provider once more. An account that the provider accepts is active again, and its customer need not do anything.",
 	},
 	"disconnect": {
-		Verb: "Disconnect", Noun: "Disconnection", Irreversible: true, permission: wire.PermAccountsWrite, do: disconnectItem,
+		Verb: "Disconnect", Noun: "Disconnection", Irreversible: true, permission: wire.PermAccountsWrite, do: disconnectItem, revokes: true,
 		applies: func(a wire.Account) bool { return a.State != wire.StateDisconnected },
 		Consequence: "grantd destroys the tokens, and asks the provider to revoke each grant that no other account shares. " +
 			"This cannot be undone: each customer must connect again. An account that is connected again before its turn is left alone.",
@@ -126,13 +128,19 @@ func disconnectItem(ctx context.Context, api *client.Client, item batch.Item) (b
 	case a.Replica:
 		return batch.Result{Outcome: batch.Failed, Note: "The leader of its shard did not answer, so it was left alone."}, nil
 	case a.State == wire.StateDisconnected:
-		return batch.Result{Outcome: batch.Succeeded}, nil
+		return awaitingRevocation(a), nil
 	}
 	if !holdsSameGrant(item, a) {
 		return batch.Result{Outcome: batch.Skipped, Note: "It may have been connected again since you selected it."}, nil
 	}
 	_, err = api.Disconnect(ctx, item.Account)
-	return batch.Result{Outcome: batch.Succeeded}, err
+	return awaitingRevocation(a), err
+}
+
+// awaitingRevocation is the result of a disconnect. The batch does not wait for the provider, so that no account keeps
+// its tokens longer. Its page reads the outcome from the account.
+func awaitingRevocation(a wire.Account) batch.Result {
+	return batch.Result{Outcome: batch.Pending, Integration: a.Integration}
 }
 
 // holdsSameGrant reports whether an account has certainly not been connected again since it was selected.

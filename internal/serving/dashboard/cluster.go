@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/grantd/grantd/internal/operations/display/rating"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -53,7 +54,7 @@ func (v *visit) cluster() error {
 		}
 	}
 	st.Healthy = len(b.Findings) == 0
-	if b.Status = ofAll(st); b.Status.Look == "good" {
+	if b.Status = ofAll(st); b.Status.Look == rating.Good {
 		b.Status.Text = "Every shard has a leader, and refreshes are on time."
 	}
 	for _, s := range c.Shards {

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/operations/display/rating"
 	"github.com/grantd/grantd/internal/util/input/clean"
 	"github.com/grantd/grantd/wire"
 )
@@ -71,13 +72,15 @@ func (v *visit) showConnected(b connectedBody) error {
 	if b.Active {
 		if in, err := api.Integration(ctx, a.Integration); err == nil && in.State == wire.IntegrationMisconfigured {
 			b.Status = v.integrationStatus(ways["consent"], in, wire.Status{})
+		} else if own := (accountFacts{Account: a, integration: in}).status(); own.Look != rating.Unknown {
+			b.Status = b.Status.noBetterThan(own)
 		}
 	} else if a.State != wire.StateNeedsReauth {
 		if attempt = v.recorded(attempt, outcome != ""); attempt.Reason != "" {
 			b.Status = v.failureStatus("The account is not connected", attempt)
 		}
 	}
-	b.Retry, b.Waits = retryPath(attempt), !b.Active && (outcome == "" || b.Status.Look == "warn")
+	b.Retry, b.Waits = retryPath(attempt), !b.Active && (outcome == "" || b.Status.Look == rating.Warning)
 	if id := v.value("integration"); id != "" {
 		b.Path += "&integration=" + url.QueryEscape(id)
 	}
@@ -114,17 +117,17 @@ func connectedStatus(a wire.Account, outcome string) status {
 	case a.State == wire.StateActive && outcome == outcomeEntered && a.LastRefreshAt.IsZero():
 		return status{Title: "The account is stored", Text: "It is not known yet whether the provider accepts its credentials."}
 	case a.State == wire.StateActive:
-		return status{Look: "good", Title: "The account is connected", Text: "Your application can now ask grantd for its token."}
+		return status{Look: rating.Good, Title: "The account is connected", Text: "Your application can now ask grantd for its token."}
 	case a.Incident != "":
-		return status{Look: "warn", Title: "The provider refuses the account", Text: inIncidentMessage}
+		return status{Look: rating.Warning, Title: "The provider refuses the account", Text: inIncidentMessage}
 	case a.State == wire.StateNeedsReauth:
-		return status{Look: "bad", Title: "The provider refuses the account", Text: causeOf(a.Reason)}
+		return status{Look: rating.Bad, Title: "The provider refuses the account", Text: causeOf(a.Reason)}
 	case outcome == wire.DeviceDenied:
-		return status{Look: "bad", Title: "The account is not connected", Text: "The consent was declined at the provider."}
+		return status{Look: rating.Bad, Title: "The account is not connected", Text: "The consent was declined at the provider."}
 	case outcome == wire.DeviceFailed || outcome == wire.DeviceExpired:
-		return status{Look: "bad", Title: "The account is not connected", Text: "The attempt has " + outcome + "."}
+		return status{Look: rating.Bad, Title: "The account is not connected", Text: "The attempt has " + outcome + "."}
 	}
-	return status{Look: "warn", Title: "The account is not connected yet", Text: "Nobody has finished connecting it. If the provider showed an error of its own, check the client id and the callback URL that is registered there."}
+	return status{Look: rating.Warning, Title: "The account is not connected yet", Text: "Nobody has finished connecting it. If the provider showed an error of its own, check the client id and the callback URL that is registered there."}
 }
 
 // showToken answers POST /ui/connected. The token is only on the page that answers, and the audit log

@@ -1,7 +1,6 @@
 package dashboard
 
 import (
-	"cmp"
 	"fmt"
 	"net/url"
 	"slices"
@@ -9,12 +8,13 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/operations/display/rating"
 	"github.com/grantd/grantd/wire"
 )
 
 // finding is something that needs a person, as pages show it.
 type finding struct {
-	Look  string // bad: callers are affected now; warn: they will be, or only a part of the work is
+	Look  rating.Rating // Bad: callers are affected now; Warning: they will be, or only a part of the work is
 	Title string
 	Path  string // the page that shows what the finding is about; empty: the visitor may see none
 	Cause string
@@ -63,25 +63,25 @@ var wordings = map[string]func(evidence) finding{
 	"hand_back":     handoverFinding("A hand-back of %s accounts is not finished"),
 
 	// Commands resolve these, or work on a node's machine.
-	"quiet":       clusterFinding("bad", "This restored cluster refreshes no tokens", showNodes),
-	"quorum":      clusterFinding("bad", "The cluster has lost its quorum", showNodes),
-	"node":        clusterFinding("bad", "The cluster cannot reach all of its nodes", showNodes),
-	"unfit":       clusterFinding("bad", "A node is unfit", showNodes),
-	"drained":     clusterFinding("warn", "A node is drained", showNodes),
-	"zone":        clusterFinding("warn", "The cluster would not survive the loss of a zone", showNodes),
-	"settings":    clusterFinding("warn", "The nodes differ in a setting", showNodes),
-	"damage":      clusterFinding("bad", "A node has lost writes", showNodes),
-	"version":     clusterFinding("bad", "A node runs an earlier version", showNodes),
-	"disk":        clusterFinding("warn", "A disk is nearly full", showNodes),
-	"certificate": clusterFinding("warn", "A certificate must be replaced", showNodes),
-	"kek":         clusterFinding("warn", "A node would not survive a restart", showNodes),
-	"backup":      clusterFinding("warn", "Backups fail", button{Name: "Show the backups", Path: "/ui/cluster#backups"}),
-	"rotation":    clusterFinding("warn", "Sealing keys are not replaced", button{Name: "Show the sealing keys", Path: "/ui/cluster/keys"}),
+	"quiet":       clusterFinding(rating.Bad, "This restored cluster refreshes no tokens", showNodes),
+	"quorum":      clusterFinding(rating.Bad, "The cluster has lost its quorum", showNodes),
+	"node":        clusterFinding(rating.Bad, "The cluster cannot reach all of its nodes", showNodes),
+	"unfit":       clusterFinding(rating.Bad, "A node is unfit", showNodes),
+	"drained":     clusterFinding(rating.Warning, "A node is drained", showNodes),
+	"zone":        clusterFinding(rating.Warning, "The cluster would not survive the loss of a zone", showNodes),
+	"settings":    clusterFinding(rating.Warning, "The nodes differ in a setting", showNodes),
+	"damage":      clusterFinding(rating.Bad, "A node has lost writes", showNodes),
+	"version":     clusterFinding(rating.Bad, "A node runs an earlier version", showNodes),
+	"disk":        clusterFinding(rating.Warning, "A disk is nearly full", showNodes),
+	"certificate": clusterFinding(rating.Warning, "A certificate must be replaced", showNodes),
+	"kek":         clusterFinding(rating.Warning, "A node would not survive a restart", showNodes),
+	"backup":      clusterFinding(rating.Warning, "Backups fail", button{Name: "Show the backups", Path: "/ui/cluster#backups"}),
+	"rotation":    clusterFinding(rating.Warning, "Sealing keys are not replaced", button{Name: "Show the sealing keys", Path: "/ui/cluster/keys"}),
 
-	"audit_log_packed": clusterFinding("warn", "The audit log is not unpacked yet", showNodes),
-	"audit_log_size":   clusterFinding("warn", "The audit log outgrows a disk", showNodes),
-	"erasure":          clusterFinding("warn", "Erased data stays in files", showNodes),
-	"outgoing_proxy":   clusterFinding("bad", "The outgoing proxy fails", showNodes),
+	"audit_log_packed": clusterFinding(rating.Warning, "The audit log is not unpacked yet", showNodes),
+	"audit_log_size":   clusterFinding(rating.Warning, "The audit log outgrows a disk", showNodes),
+	"erasure":          clusterFinding(rating.Warning, "Erased data stays in files", showNodes),
+	"outgoing_proxy":   clusterFinding(rating.Bad, "The outgoing proxy fails", showNodes),
 }
 
 var showNodes = button{Name: "Show the nodes", Path: "/ui/cluster#nodes"}
@@ -99,7 +99,7 @@ func describeFinding(e evidence) finding {
 	if wording, ok := wordings[e.Check]; ok {
 		return wording(e)
 	}
-	return finding{Look: "bad", Title: sentence(e.Text), Advice: e.Do} // from a node of a later version
+	return finding{Look: rating.Bad, Title: sentence(e.Text), Advice: e.Do} // from a node of a later version
 }
 
 // sentence makes a sentence of a finding's text. The text must not begin with an id, whose case matters.
@@ -169,50 +169,50 @@ func (e evidence) integrationFinding(f finding, fixes ...button) finding {
 
 func heldFinding(e evidence) finding {
 	return e.integrationFinding(finding{
-		Look: "bad", Title: "The refreshes of " + e.Integration + " are held", Since: e.Since,
+		Look: rating.Bad, Title: "The refreshes of " + e.Integration + " are held", Since: e.Since,
 		Cause: "The provider refused one refresh token after the other. A copy of grantd's data or another program may have used them, or the provider has revoked the grants." + e.affected(),
 	}, button{Name: "Release…", Path: "/release", Main: true})
 }
 
 func heldResourceFinding(e evidence) finding {
-	return e.integrationFinding(finding{Look: "bad", Title: "A resource of " + e.Integration + " is held", Cause: sentence(e.Text), Advice: e.Do})
+	return e.integrationFinding(finding{Look: rating.Bad, Title: "A resource of " + e.Integration + " is held", Cause: sentence(e.Text), Advice: e.Do})
 }
 
 func clientSecretFinding(e evidence) finding {
-	return e.integrationFinding(finding{Look: "warn", Title: "The client secret of " + e.Integration + " must be replaced", Cause: sentence(e.Text)},
+	return e.integrationFinding(finding{Look: rating.Warning, Title: "The client secret of " + e.Integration + " must be replaced", Cause: sentence(e.Text)},
 		button{Name: "Replace the secret", Path: "/edit#secret", Main: true})
 }
 
 func misconfiguredFinding(e evidence) finding {
 	if e.Condition == wire.MisconfiguredIssuer {
-		return e.integrationFinding(finding{Look: "bad", Title: e.Integration + " lacks its issuer's metadata", Since: e.Since, Cause: issuerFault(e.Reason) + e.affected()},
+		return e.integrationFinding(finding{Look: rating.Bad, Title: e.Integration + " lacks its issuer's metadata", Since: e.Since, Cause: issuerFault(e.Reason) + e.affected()},
 			button{Name: "Ask the issuer again", Path: "/issuer", Post: true, Main: true}, button{Name: "Correct the settings", Path: "/edit"})
 	}
 	if e.Condition == wire.MisconfiguredClient {
 		return e.integrationFinding(finding{
-			Look: "bad", Title: e.Integration + " gets no tokens", Since: e.Since, Cause: "The provider refuses the client id or the client secret" + e.code() + "." + e.affected(),
+			Look: rating.Bad, Title: e.Integration + " gets no tokens", Since: e.Since, Cause: "The provider refuses the client id or the client secret" + e.code() + "." + e.affected(),
 		}, button{Name: "Replace the secret", Path: "/edit#secret", Main: true})
 	}
 	return e.integrationFinding(finding{
-		Look: "bad", Title: e.Integration + " does not work", Since: e.Since, Cause: "Its present settings are refused" + e.code() + "." + e.affected(),
+		Look: rating.Bad, Title: e.Integration + " does not work", Since: e.Since, Cause: "Its present settings are refused" + e.code() + "." + e.affected(),
 	}, button{Name: "Correct the settings", Path: "/edit", Main: true})
 }
 
 func pausedFinding(e evidence) finding {
 	return e.integrationFinding(finding{
-		Look: "warn", Title: e.Integration + " is paused", Since: e.Since, Cause: "An operator has paused it" + e.code() + ", so it gets no new tokens." + e.affected(),
+		Look: rating.Warning, Title: e.Integration + " is paused", Since: e.Since, Cause: "An operator has paused it" + e.code() + ", so it gets no new tokens." + e.affected(),
 	}, button{Name: "Resume", Path: "/resume", Post: true, Main: true})
 }
 
 func slowProviderFinding(e evidence) finding {
-	return e.integrationFinding(finding{Look: "warn", Title: "The refreshes of " + e.Integration + " wait for the provider", Cause: sentence(e.Text) + " " + sentence(e.Do)})
+	return e.integrationFinding(finding{Look: rating.Warning, Title: "The refreshes of " + e.Integration + " wait for the provider", Cause: sentence(e.Text) + " " + sentence(e.Do)})
 }
 
 func lateFinding(e evidence) finding {
 	if e.Integration == "" {
-		return clusterFinding("bad", "Refreshes are late", showNodes)(e)
+		return clusterFinding(rating.Bad, "Refreshes are late", showNodes)(e)
 	}
-	return e.integrationFinding(finding{Look: "bad", Title: "The refreshes of " + e.Integration + " are late", Cause: sentence(e.Text) + " " + sentence(e.Do)})
+	return e.integrationFinding(finding{Look: rating.Bad, Title: "The refreshes of " + e.Integration + " are late", Cause: sentence(e.Text) + " " + sentence(e.Do)})
 }
 
 // partialOutageTitle returns the title of a finding about a provider that fails only for some accounts, or "" for
@@ -229,19 +229,19 @@ func partialOutageTitle(f wire.Finding) string {
 
 func providerFinding(e evidence) finding {
 	if e.Condition == "hop" {
-		return e.integrationFinding(finding{Look: "bad", Title: "grantd does not reach the provider of " + e.Integration, Cause: sentence(e.Text), Advice: e.Do})
+		return e.integrationFinding(finding{Look: rating.Bad, Title: "grantd does not reach the provider of " + e.Integration, Cause: sentence(e.Text), Advice: e.Do})
 	}
 	if title := partialOutageTitle(e.Finding); title != "" {
-		return e.integrationFinding(finding{Look: "warn", Title: title, Cause: sentence(e.Text) + " grantd tries again by itself."})
+		return e.integrationFinding(finding{Look: rating.Warning, Title: title, Cause: sentence(e.Text) + " grantd tries again by itself."})
 	}
 	return e.integrationFinding(finding{
-		Look: "bad", Title: "The provider of " + e.Integration + " fails", Since: e.Since,
+		Look: rating.Bad, Title: "The provider of " + e.Integration + " fails", Since: e.Since,
 		Cause: "Requests to it do not succeed" + e.code() + ". grantd tries again by itself." + e.affected(),
 	})
 }
 
 func callsFinding(e evidence) finding {
-	return e.integrationFinding(finding{Look: "bad", Title: "The API calls of " + e.Integration + " fail", Cause: sentence(e.Text), Advice: e.Do})
+	return e.integrationFinding(finding{Look: rating.Bad, Title: "The API calls of " + e.Integration + " fail", Cause: sentence(e.Text), Advice: e.Do})
 }
 
 // incidentSelection returns the query that selects the accounts that were refused since an incident began.
@@ -251,9 +251,9 @@ func incidentSelection(id string) string {
 
 func incidentFinding(e evidence) finding {
 	selection := incidentSelection(e.Incident)
-	f := finding{Look: "bad", Title: "The provider of " + e.Integration + " has refused credentials", Path: "/ui/accounts" + selection, Cause: sentence(e.Text) + " " + sentence(model.NoNeedToReconnect)}
+	f := finding{Look: rating.Bad, Title: "The provider of " + e.Integration + " has refused credentials", Path: "/ui/accounts" + selection, Cause: sentence(e.Text) + " " + sentence(model.NoNeedToReconnect)}
 	if e.Condition == "recovered" {
-		f.Look, f.Title = "warn", "A refused account of "+e.Integration+" works again"
+		f.Look, f.Title = rating.Warning, "A refused account of "+e.Integration+" works again"
 	} else if e.writes {
 		f.Buttons = []button{{Name: "Retry…", Path: "/ui/bulk/retry" + selection, Main: true}}
 	}
@@ -262,11 +262,11 @@ func incidentFinding(e evidence) finding {
 }
 
 func retiringFinding(e evidence) finding {
-	return e.integrationFinding(finding{Look: "warn", Title: "The provider retires what " + e.Integration + " uses", Cause: e.Text + ".", Advice: e.Do})
+	return e.integrationFinding(finding{Look: rating.Warning, Title: "The provider retires what " + e.Integration + " uses", Cause: e.Text + ".", Advice: e.Do})
 }
 
 func entryFinding(e evidence) finding {
-	return e.integrationFinding(finding{Look: "warn", Title: "The provider of " + e.Integration + " differs from its entry", Cause: e.Text + ".", Advice: e.Do})
+	return e.integrationFinding(finding{Look: rating.Warning, Title: "The provider of " + e.Integration + " differs from its entry", Cause: e.Text + ".", Advice: e.Do})
 }
 
 // linkFinding gives a finding that connect links resolve its buttons. It concerns n accounts in one state.
@@ -293,7 +293,7 @@ func reauthFinding(e evidence) finding {
 		verb = "needs"
 	}
 	f := finding{
-		Look: "bad", Since: e.Since,
+		Look: rating.Bad, Since: e.Since,
 		Title: fmt.Sprintf("%s of %s %s %s reauth (%s)", number(n.NeedsReauth), number(all), e.accountsLabel(), verb, share(n.NeedsReauth, all)),
 	}
 	switch e.Reason {
@@ -309,7 +309,7 @@ func reauthFinding(e evidence) finding {
 
 // unusableFinding offers no links for failing calls, which a new consent often does not resolve.
 func unusableFinding(e evidence) finding {
-	f := finding{Look: "warn", Title: "Callers cannot use some " + e.accountsLabel(), Cause: sentence(e.Text)}
+	f := finding{Look: rating.Warning, Title: "Callers cannot use some " + e.accountsLabel(), Cause: sentence(e.Text)}
 	if e.Condition == "" || e.Condition == wire.UnusableCallsFailing {
 		f.Path = "/ui/accounts" + e.selection(stateUnusable)
 		f.Buttons = []button{{Name: "Show the accounts", Path: f.Path}}
@@ -324,7 +324,7 @@ func expiringFinding(e evidence) finding {
 	if n == 1 {
 		title = fmt.Sprintf("The credential of 1 %s expires within 14 days", strings.TrimSuffix(e.accountsLabel(), "s"))
 	}
-	return e.linkFinding(finding{Look: "warn", Title: title, Cause: "grantd cannot renew such a credential, so the customer has to connect again."}, "expiring", n)
+	return e.linkFinding(finding{Look: rating.Warning, Title: title, Cause: "grantd cannot renew such a credential, so the customer has to connect again."}, "expiring", n)
 }
 
 // withExpiring returns the findings of a status with one for each integration that has credentials which expire
@@ -343,7 +343,7 @@ func handoverFinding(title string) func(evidence) finding {
 	return func(e evidence) finding {
 		path := "/ui/accounts" + e.selection(stateObserved)
 		return finding{
-			Look: "bad", Title: fmt.Sprintf(title, e.Integration), Path: path, Cause: sentence(e.Text), Advice: e.Do,
+			Look: rating.Bad, Title: fmt.Sprintf(title, e.Integration), Path: path, Cause: sentence(e.Text), Advice: e.Do,
 			Buttons: []button{{Name: "Show the accounts", Path: path}},
 		}
 	}
@@ -353,7 +353,7 @@ func handoverFinding(title string) func(evidence) finding {
 func webhookFinding(e evidence) finding {
 	i := slices.IndexFunc(e.status.Webhooks, func(w wire.WebhookStatus) bool { return w.ID == e.Webhook && w.Tenant == e.Tenant })
 	if e.Webhook == "" || !e.manages {
-		f := finding{Look: "warn", Title: "Webhook deliveries do not arrive", Cause: sentence(e.Text)}
+		f := finding{Look: rating.Warning, Title: "Webhook deliveries do not arrive", Cause: sentence(e.Text)}
 		if e.manages {
 			f.Path, f.Buttons = "/ui/webhooks", []button{{Name: "Show the webhooks", Path: "/ui/webhooks"}}
 		}
@@ -367,7 +367,7 @@ func webhookFinding(e evidence) finding {
 	if e.Tenant != wire.All {
 		name += " of " + e.Tenant
 	}
-	f := finding{Look: "warn", Path: hookPath(e.Tenant, e.Webhook), Since: e.Since}
+	f := finding{Look: rating.Warning, Path: hookPath(e.Tenant, e.Webhook), Since: e.Since}
 	test, send := button{Name: "Send a test", Path: f.Path + "/test", Post: true}, button{Name: "Send all now", Path: f.Path + "/send", Post: true, Main: true}
 	f.Buttons = []button{send, test}
 	switch e.Condition {
@@ -392,7 +392,7 @@ func deliveriesWait(n int) string {
 	return number(n) + " deliveries wait"
 }
 
-func clusterFinding(look, title string, show button) func(evidence) finding {
+func clusterFinding(look rating.Rating, title string, show button) func(evidence) finding {
 	return func(e evidence) finding {
 		f := finding{Look: look, Title: title, Cause: sentence(e.Text), Advice: e.Do}
 		if e.operates {
@@ -413,5 +413,5 @@ func (f frame) Findings(all []finding) findingList { return findingList{all, f.T
 
 // urgentFirst puts the findings that affect callers now before the others, and otherwise keeps their order.
 func urgentFirst(all []finding) {
-	slices.SortStableFunc(all, func(a, b finding) int { return cmp.Compare(a.Look, b.Look) }) // "bad" < "warn"
+	slices.SortStableFunc(all, func(a, b finding) int { return rating.Compare(b.Look, a.Look) })
 }

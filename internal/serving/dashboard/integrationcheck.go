@@ -4,8 +4,11 @@ import (
 	"cmp"
 	"net/http"
 	"slices"
+	"strings"
 
 	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/operations/display/checktext"
+	"github.com/grantd/grantd/internal/operations/display/rating"
 	"github.com/grantd/grantd/internal/util/input/clean"
 	"github.com/grantd/grantd/wire"
 )
@@ -33,27 +36,14 @@ func (checkBody) StepTitle(name string) string {
 	}[name], codeLabel(name))
 }
 
-// Look returns the class of a finding's mark.
-func (checkBody) Look(result string) string {
-	return map[string]string{wire.CheckAgrees: "good", wire.CheckDiffers: "warn", wire.CheckFailed: "bad"}[result]
-}
+// Look rates a finding.
+func (checkBody) Look(f wire.CheckFinding) rating.Rating { return checktext.Rate(f) }
 
 // Verdict sums the findings up.
 func (b checkBody) Verdict() status {
-	count := map[string]int{}
-	for _, f := range b.Check.Findings {
-		count[f.Result]++
-	}
-	text := "The check used only the account " + b.Check.Account + ", so it says nothing about other accounts."
-	switch {
-	case count[wire.CheckFailed] > 0:
-		return status{Look: "bad", Title: plural(count[wire.CheckFailed], "request") + " failed", Text: text}
-	case count[wire.CheckDiffers] > 0:
-		return status{Look: "warn", Title: plural(count[wire.CheckDiffers], "difference") + " from the catalogue's entry", Text: text}
-	case count[wire.CheckAgrees] > 0:
-		return status{Look: "good", Title: "No difference was found", Text: text}
-	}
-	return status{Title: "The check could not compare anything", Text: text}
+	s := checktext.Summarise(b.Check.Findings)
+	limit := "The check used only the account " + b.Check.Account + ", so it says nothing about other accounts."
+	return status{Look: s.Rating, Title: s.Title, Text: strings.TrimSpace(s.Gaps + " " + limit)}
 }
 
 // askToCheck answers GET /ui/integrations/{id}/check. It sends nothing to the provider.

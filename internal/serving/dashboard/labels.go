@@ -64,7 +64,7 @@ var lines = map[string]string{
 	"refusal_believed": "The refusal is probably no mistake, so the customer should reconnect",
 	"disconnected":     "Disconnected", "revoked": "The provider ended the grant", "revocation_skipped": "The grant was not revoked at the provider", "grant_released": "The grant was released",
 	"revocation_failed": "The provider did not end the grant", "refresh_token_expiring": "The refresh token ends soon", "credential_expiring": "The credential ends soon", "token_handed_out": "An AI agent got a token",
-	"link_denied": "The customer declined on the connect page", "link_failed": "Connecting through a link failed", "link_expired": "A connect link was opened too late",
+	"link_denied": "No consent was given: the customer declined, or needs an approval", "link_failed": "Connecting through a link failed", "link_expired": "A connect link was opened too late",
 	"adopting": "The system that refreshes it was told to stop", "adopted": "grantd refreshes it from now on", "handed_back": "Another system refreshes it from now on",
 	"delivered":          "The other system has the newest tokens",
 	"lifetime_corrected": "The token lives shorter than assumed", "identity_changed": "The credential belongs to somebody else than before", "token_refused": "The provider's API refused the token", "insufficient_scope": "The provider's API asked for more scopes",
@@ -117,7 +117,7 @@ func eventLabel(eventType string) string {
 		"integration:resource_held": "Requests for a resource are held", "integration:resources_released": "Requests for held resources continue",
 		"integration:client_secret_expiring": "An integration's client secret must be replaced",
 		"link:approval_reported":             "An administrator's approval was reported",
-		"link:denied":                        "Customer declined to connect", "link:failed": "Connecting failed", "link:expired": "Connect link opened too late", "accounts:exported": "Accounts were exported with their secrets", wire.EventGap: "Events were lost",
+		"link:denied":                        "No consent was given", "link:failed": "Connecting failed", "link:expired": "Connect link opened too late", "accounts:exported": "Accounts were exported with their secrets", wire.EventGap: "Events were lost",
 	}[eventType]; ok {
 		return text
 	}

@@ -13,7 +13,6 @@ var notices = map[string]string{
 	"released":               "The refreshes are released.",
 	"webhook-saved":          "The webhook is saved. Send a test to see whether it works.",
 	"webhook-saved-disabled": "The webhook is saved. It is still disabled.",
-	"disconnected":           "The account is disconnected. Its credentials are destroyed.",
 	"secret":                 "The new secret is in use.",
 	"branding":               "Customers see the new look from now on.",
 	"replayed":               "The deliveries are on their way again.",

@@ -1,15 +1,14 @@
 package dashboard
 
 import (
-	"bytes"
 	"context"
-	"mime"
 	"net/http"
 	"net/url"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/operations/display/connectiontext"
 	"github.com/grantd/grantd/internal/util/input/clean"
 	"github.com/grantd/grantd/wire"
 )
@@ -103,6 +102,46 @@ type offboardBody struct {
 	More                          bool                // there was no time to count all accounts
 	Earlier                       wire.TenantDeletion // under the same id; zero: there was none
 	Mark                          string              // of Earlier
+	Takeovers                     takeovers
+}
+
+// takeovers are the accounts of a user that another person has taken over, or may have.
+type takeovers struct{ Certain, Possible []wire.Account }
+
+// takeoversOf finds the takeovers among the accounts of a leaver. A tenant has none, because its successors leave too.
+func takeoversOf(l leaver, accounts []wire.Account) (t takeovers) {
+	if l.User == "" {
+		return t
+	}
+	for _, a := range accounts {
+		if connectiontext.IsTakenOver(a) {
+			t.Certain = append(t.Certain, a)
+		} else if connectiontext.MayBeTakenOver(a) {
+			t.Possible = append(t.Possible, a)
+		}
+	}
+	return t
+}
+
+// Warning says what the deletion does to the certain ones.
+func (takeovers) Warning() string {
+	return connectiontext.TakeoverConsequence + " " + connectiontext.TakeoverAdvice
+}
+
+// Doubt explains the possible ones.
+func (takeovers) Doubt() string { return connectiontext.UnnamedHolder }
+
+// mostCounted is how many accounts of a leaver are read.
+const mostCounted = 100_000
+
+// hasUnconfirmedTakeover reports whether another person has taken over an account that the form does not confirm.
+func (v *visit) hasUnconfirmedTakeover(l leaver) (bool, error) {
+	if l.User == "" {
+		return false, nil
+	}
+	accounts, _, err := v.collect(client.AccountFilter{Tenant: l.Tenant, User: l.User, Limit: mostCounted})
+	isUnconfirmed := func(a wire.Account) bool { return !slices.Contains(v.r.PostForm["taken_over"], a.ID) }
+	return slices.ContainsFunc(takeoversOf(l, accounts).Certain, isUnconfirmed), err
 }
 
 // askToOffboard answers GET /ui/tenants/{tenant}/offboard.
@@ -114,7 +153,6 @@ func (v *visit) askToOffboard() error {
 	if last.Stage != "" && last.Stage != wire.StageDone {
 		return v.back(l.Path("deletion"), "")
 	}
-	const mostCounted = 100_000
 	accounts, next, err := v.collect(client.AccountFilter{Tenant: l.Tenant, User: l.User, Limit: mostCounted})
 	if err != nil {
 		return err
@@ -124,6 +162,7 @@ func (v *visit) askToOffboard() error {
 		return err
 	}
 	b := offboardBody{leaver: l, Accounts: len(accounts), Users: len(usersOf(accounts)), Keys: len(keys), More: next != "", Earlier: last, Mark: markOf(last)}
+	b.Takeovers = takeoversOf(l, accounts)
 	for i := range accounts {
 		b.Active += rankOf(accounts[i].State == wire.StateActive)
 	}
@@ -143,102 +182,18 @@ func (v *visit) offboard() error {
 	}
 	// If there has been a deletion since the form was shown, the form is being sent a second time. It must not
 	// delete whoever has the id now.
-	if v.r.PostForm.Get("earlier") == markOf(last) {
-		if _, err := l.delete(v.r.Context(), v.api(), markOf(last) != ""); err != nil {
-			return err
-		}
+	if v.r.PostForm.Get("earlier") != markOf(last) {
+		return v.back(l.Path("deletion"), "")
+	}
+	switch isUnconfirmed, err := v.hasUnconfirmedTakeover(l); {
+	case err != nil:
+		return err
+	case isUnconfirmed:
+		v.code, v.wrong = http.StatusConflict, "Nothing was deleted. Confirm each account that another person has taken over."
+		return v.askToOffboard()
+	}
+	if _, err := l.delete(v.r.Context(), v.api(), markOf(last) != ""); err != nil {
+		return err
 	}
 	return v.back(l.Path("deletion"), "")
-}
-
-// deletionBody shows how far a deletion is.
-type deletionBody struct {
-	wire.TenantDeletion
-	Receipt string // its address
-}
-
-// stages are the steps of a deletion, in order.
-var stages = []struct{ code, name string }{
-	{wire.StageDisconnecting, "Disconnect the accounts"}, {wire.StageRevoking, "Revoke the grants"}, {wire.StageRemoving, "Delete the rest"},
-}
-
-// stage is a step of a deletion.
-type stage struct {
-	Name          string
-	Done, Current bool
-}
-
-// Stages says which steps are done.
-func (b deletionBody) Stages() (all []stage) {
-	done := true
-	for _, s := range stages {
-		done = done && s.code != b.Stage
-		all = append(all, stage{Name: s.name, Done: done, Current: s.code == b.Stage})
-	}
-	return all
-}
-
-// outcome counts the grants with which one thing has happened.
-type outcome struct {
-	code, Look, Text string
-	Grants           int
-}
-
-var outcomes = []outcome{
-	{code: wire.GrantRevoked, Look: "good", Text: "Revoked at the provider"},
-	{code: wire.GrantEnded, Look: "good", Text: "Nothing was left to revoke"},
-	{code: wire.GrantPending, Look: "warn", Text: "grantd is still asking the provider, for a day at most"},
-	{code: wire.GrantRefused, Look: "bad", Text: "The provider refused to revoke, or did not answer for a day"},
-	{code: wire.GrantNoWay, Look: "warn", Text: "The provider offers no way to revoke"},
-	{code: wire.GrantKept, Look: "warn", Text: "Not revoked, for example because another account uses the grant"},
-	{code: wire.GrantUnknown, Look: "warn", Text: "Not known"},
-}
-
-// Outcomes says what has become of the grants.
-func (b deletionBody) Outcomes() (all []outcome) {
-	for _, o := range outcomes {
-		if o.Grants = b.Grants[o.code]; o.Grants > 0 {
-			all = append(all, o)
-		}
-	}
-	if n := model.CountLiving(b.OtherGrants); n > 0 {
-		all = append(all, outcome{Look: "warn", Text: "Other grants and secrets that may still be valid", Grants: n})
-	}
-	return all
-}
-
-// deletion answers GET /ui/tenants/{tenant}/deletion.
-func (v *visit) deletion() error {
-	l, last, err := v.leaver()
-	if err != nil {
-		return err
-	}
-	if last.Stage == "" {
-		return &problem{http.StatusNotFound, "Nobody has asked for such a deletion."}
-	}
-	return v.show("deletion", "Offboarding of "+v.nameLeaver(l), deletionBody{last, l.Path("receipt")})
-}
-
-// receipt answers GET /ui/tenants/{tenant}/receipt with the signed file, byte for byte.
-func (v *visit) receipt() error {
-	l, _, err := v.leaver()
-	if err != nil {
-		return err
-	}
-	var file bytes.Buffer
-	name := l.Tenant + "-receipt.json"
-	if l.User == "" {
-		err = v.api().TenantReceipt(v.r.Context(), l.Tenant, &file)
-	} else {
-		name = l.Tenant + "-" + wire.IDOf(l.User) + "-receipt.json"
-		err = v.api().UserReceipt(v.r.Context(), l.Tenant, l.User, &file)
-	}
-	if err != nil {
-		return err
-	}
-	pageHeaders(v.w.Header())
-	v.w.Header().Set("Content-Type", "application/json")
-	v.w.Header().Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": name}))
-	_, _ = v.w.Write(file.Bytes()) // a browser that has gone needs no answer
-	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/operations/display/rating"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -85,7 +86,7 @@ func (v *visit) overview() error {
 	if err != nil {
 		return err
 	}
-	b := overviewBody{All: ofAll(st), Partial: !hasAllAccounts(st), MayStart: v.operates(), MayConnect: v.can(wire.PermLinksCreate)}
+	b := overviewBody{Partial: !hasAllAccounts(st), MayStart: v.operates(), MayConnect: v.can(wire.PermLinksCreate)}
 	b.First = len(st.Integrations) == 0 && !b.Partial
 	var dead, active []wire.Account
 	var more, moreActive string
@@ -106,20 +107,78 @@ func (v *visit) overview() error {
 	recent := recentByIntegration(dead, now)
 	b.Totals, b.Refreshes = totalsOf(st, recent), refreshesOf(st.RefreshesByMinute, active, now)
 	b.Refreshes.Sample, b.Refreshes.IsSample = len(active), moreActive != ""
-	b.Integrations, b.Scale = integrationRows(st, known, recent)
+	statuses := v.integrationStatuses(known, st)
+	b.Integrations, b.Scale = integrationRows(st, known, statuses, recent)
 	b.AllIntegrations = max(len(known), len(st.Integrations))
 
-	found := v.findings(st, withExpiring(st))
+	found := append(v.findings(st, withExpiring(st)), unreported(st, statuses)...)
 	urgentFirst(found)
 	b.Findings = first(found, findingsAtOnce)
 	b.Further = found[len(b.Findings):]
-	if b.All.Look == "good" {
-		b.All.Text = "grantd has found nothing that needs you."
-	}
+	b.All = ofAll(st, unconfirmed(statuses))
 	for _, class := range slices.Sorted(maps.Keys(st.RefreshErrors)) {
 		b.Classes = append(b.Classes, errorClass{Name: class, Text: classes[class], Requests: st.RefreshErrors[class]})
 	}
 	return v.show("overview", "Overview", b)
+}
+
+// integrationStatuses returns the status of each integration, as its own page has it. Each gets only its own part of
+// st, so that the work does not grow with the square of their number.
+func (v *visit) integrationStatuses(known []wire.Integration, st wire.Status) map[string]status {
+	findings, accounts := map[string][]wire.Finding{}, map[string][]wire.IntegrationStatus{}
+	for _, f := range st.Findings {
+		findings[f.Integration] = append(findings[f.Integration], f)
+	}
+	for _, n := range st.Integrations {
+		accounts[n.ID] = append(accounts[n.ID], n)
+	}
+	statuses := make(map[string]status, len(known))
+	for _, in := range known {
+		st.Findings, st.Integrations = findings[in.ID], accounts[in.ID]
+		statuses[in.ID] = v.integrationStatus(ways["consent"], in, st)
+	}
+	return statuses
+}
+
+// unreported returns a finding for each integration with a problem for which the API has none. The API reports only
+// what deserves an alert.
+func unreported(st wire.Status, statuses map[string]status) (all []finding) {
+	isReported := map[string]bool{}
+	for _, f := range st.Findings {
+		isReported[f.Integration] = true
+	}
+	for _, id := range slices.Sorted(maps.Keys(statuses)) {
+		s := statuses[id]
+		if isReported[id] || rating.Compare(s.Look, rating.Warning) < 0 {
+			continue
+		}
+		f := finding{Look: s.Look, Title: id + ": " + s.Title, Cause: s.Text, Path: integrationPath(id)}
+		if s.Fix != "" {
+			f.Buttons = []button{{Name: s.FixName, Path: s.Fix, Main: s.Look == rating.Bad}}
+		}
+		all = append(all, f)
+	}
+	return all
+}
+
+// unconfirmed is good if every integration was seen to work.
+func unconfirmed(statuses map[string]status) status {
+	const mostNamed = 5
+	var ids []string
+	for id, s := range statuses {
+		if s.Look != rating.Good {
+			ids = append(ids, id)
+		}
+	}
+	if len(ids) == 0 {
+		return status{Look: rating.Good}
+	}
+	slices.Sort(ids)
+	names := strings.Join(first(ids, mostNamed), ", ")
+	if len(ids) > mostNamed {
+		names += " and " + number(len(ids)-mostNamed) + " more"
+	}
+	return status{Look: rating.Unknown, Text: "grantd has not yet seen these integrations work with their present settings: " + names + "."}
 }
 
 // recentByIntegration counts the accounts that have changed in the last day. The last change of an account that
@@ -143,10 +202,16 @@ func totalsOf(st wire.Status, recent map[string]int) totals {
 	stopped := map[string]bool{}
 	for _, f := range st.Findings {
 		t.Late = t.Late || f.Check == "late"
-		if stopsTokens(st, f) && !stopped[f.Integration] {
-			stopped[f.Integration] = true
-			n := accountsOf(st, f.Integration)
-			t.Stopped, t.StoppedAccounts = t.Stopped+1, t.StoppedAccounts+cmp.Or(n.Active, n.NeedsReauth)
+		stopped[f.Integration] = stopped[f.Integration] || stopsTokens(st, f)
+	}
+	for _, n := range st.Integrations {
+		stopped[n.ID] = stopped[n.ID] || n.Active == 0 && n.NeedsReauth > 0
+	}
+	for id, isStopped := range stopped {
+		if isStopped {
+			n := accountsOf(st, id)
+			t.Stopped++
+			t.StoppedAccounts += cmp.Or(n.Active, n.NeedsReauth)
 		}
 	}
 	return t
@@ -164,7 +229,7 @@ func stopsTokens(st wire.Status, f wire.Finding) bool {
 
 // integrationRows returns the integrations that get no tokens, then those with another finding, and then those with
 // the largest share of accounts that need reauth. The lines of all rows have one scale, so that they can be compared.
-func integrationRows(st wire.Status, known []wire.Integration, recent map[string]int) (rows []integrationRow, scale string) {
+func integrationRows(st wire.Status, known []wire.Integration, statuses map[string]status, recent map[string]int) (rows []integrationRow, scale string) {
 	fraction := func(in wire.IntegrationStatus) float64 {
 		return float64(in.NeedsReauth) / float64(max(in.Active+in.NeedsReauth, 1))
 	}
@@ -195,7 +260,7 @@ func integrationRows(st wire.Status, known []wire.Integration, recent map[string
 		in := byID[n.ID]
 		in.ID = n.ID
 		rows = append(rows, integrationRow{
-			listedIntegration: listedIntegration{in, n, ofIntegration(in, st)}, Recent: recent[n.ID], Share: share(n.NeedsReauth, n.Active+n.NeedsReauth),
+			listedIntegration: listedIntegration{in, n, cmp.Or(statuses[n.ID], status{Mark: "not known"})}, Recent: recent[n.ID], Share: share(n.NeedsReauth, n.Active+n.NeedsReauth),
 			Day: dayLine(st.NeedsReauthByHour[n.ID], fraction(n), float64(top)/100), Alarming: len(about(st, n.ID, "needs_reauth")) > 0,
 		})
 	}

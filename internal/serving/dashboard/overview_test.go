@@ -54,7 +54,8 @@ func TestAnIntegrationWhoseAccountsAreAllRefusedGetsNoTokens(t *testing.T) {
 		{"held incident needs_reauth", 0, 1, 5},
 		{"incident needs_reauth", 1, 0, 0},
 		{"paused incident", 2, 1, 2},
-		{"ending", 0, 0, 0},
+		{"ending", 0, 1, 5},
+		{"ending", 1, 0, 0},
 	} {
 		st := wire.Status{Integrations: []wire.IntegrationStatus{{ID: "crm", Active: c.active, NeedsReauth: 5}}, Findings: []wire.Finding{{Check: "needs_reauth"}}}
 		for check := range strings.FieldsSeq(c.checks) {

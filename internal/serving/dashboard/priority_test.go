@@ -15,7 +15,7 @@ func TestIntegrationsWithoutTokensComeFirst(t *testing.T) {
 	}
 	known := make([]wire.Integration, 2)
 	known[0].ID, known[1].ID = "empty", "unused"
-	rows, _ := integrationRows(st, known, nil)
+	rows, _ := integrationRows(st, known, nil, nil)
 	var got []string
 	for _, row := range rows {
 		got = append(got, row.ID)

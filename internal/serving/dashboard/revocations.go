@@ -1,8 +1,11 @@
 package dashboard
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 
+	"github.com/grantd/grantd/internal/operations/display/rating"
 	"github.com/grantd/grantd/internal/operations/display/revocationtext"
 	"github.com/grantd/grantd/wire"
 )
@@ -10,7 +13,8 @@ import (
 // givenUpGrant is a grant that an account has given up, as the account's page shows it.
 type givenUpGrant struct {
 	wire.GrantRevocation
-	Title, Look, Text, Answer string
+	Title, Text, Answer string
+	Look                rating.Rating
 }
 
 // GivenUp returns the grants that the account has given up, beginning with that of the last disconnect.
@@ -28,28 +32,70 @@ func (b accountBody) GivenUp() (all []givenUpGrant) {
 }
 
 func givenUpGrantOf(title string, g wire.GrantRevocation) givenUpGrant {
-	shown := givenUpGrant{GrantRevocation: g, Title: title, Text: sentence(revocationtext.Outcome(g))}
-	if i := slices.IndexFunc(outcomes, func(o outcome) bool { return o.code == g.Outcome }); i >= 0 {
-		shown.Look = outcomes[i].Look
-	}
+	shown := givenUpGrant{GrantRevocation: g, Title: title, Text: sentence(revocationtext.Outcome(g)), Look: revocationtext.Rate(g.Outcome)}
 	if g.LastAnswer != nil {
 		shown.Answer = revocationtext.Answer(*g.LastAnswer)
 	}
 	return shown
 }
 
+// ofGivenUpGrants says what has become of the grants of a disconnected account. r is nil if that is not known.
+func ofGivenUpGrants(r *wire.AccountRevocations) status {
+	s := status{Look: revocationtext.RateAccount(r), Text: "It is not known whether the provider has revoked the credentials."}
+	if r == nil {
+		return s
+	}
+	if r.Last != nil {
+		s.Text = sentence(revocationtext.Outcome(*r.Last))
+	}
+	if revocationtext.RateOthers(r.OtherGrants) != rating.Good {
+		s.Text += " An earlier grant of the account may still be valid."
+	}
+	return s
+}
+
+func isBeingRevoked(a wire.Account) bool {
+	return a.Revocations != nil && a.Revocations.Last != nil && a.Revocations.Last.Outcome == wire.GrantPending
+}
+
+// unrevoked names the providers at which a grant may still be valid. The template "unrevoked" renders it.
+type unrevoked struct {
+	Providers []unrevokedProvider // empty: they were not recorded
+	More      int
+}
+
+type unrevokedProvider struct{ Integration, Name, HelpURL string }
+
+// Advice says what to do about the providers.
+func (unrevoked) Advice() string { return revocationtext.RemoveTheApp }
+
+// unrevokedAt describes some integrations. Their providers' ids help if they have been deleted, and may be empty.
+func (v *visit) unrevokedAt(providers map[string]string) *unrevoked {
+	const mostNamed = 100
+	u := &unrevoked{More: max(len(providers)-mostNamed, 0)}
+	for _, id := range first(slices.Sorted(maps.Keys(providers)), mostNamed) {
+		in, err := v.api().Integration(v.r.Context(), id)
+		if err != nil {
+			in = wire.Integration{Provider: cmp.Or(providers[id], wire.ProviderCustom)}
+		}
+		entry, _ := v.entryOf(in) // Without it, the integration's id names the provider.
+		u.Providers = append(u.Providers, unrevokedProvider{Integration: id, Name: cmp.Or(entry.Name, id), HelpURL: entry.GrantsPageURL})
+	}
+	return u
+}
+
 // Delayed returns the delays of the deletion in the form of findings.
 func (b deletionBody) Delayed() (all []finding) {
 	for _, d := range b.Delays {
 		all = append(all, finding{
-			Look: "warn", Title: revocationtext.Headline(d), Cause: sentence(revocationtext.Detail(d, dayAndTime)), Since: d.Since, Advice: d.Advice,
+			Look: rating.Warning, Title: revocationtext.Headline(d), Cause: sentence(revocationtext.Detail(d, dayAndTime)), Since: d.Since, Advice: d.Advice,
 		})
 	}
 	return all
 }
 
 func revocationsFinding(e evidence) finding {
-	f := finding{Look: "warn", Title: "Grants of " + e.Integration + " are not revoked yet", Cause: sentence(e.Text), Since: e.Since}
+	f := finding{Look: rating.Warning, Title: "Grants of " + e.Integration + " are not revoked yet", Cause: sentence(e.Text), Since: e.Since}
 	if e.Condition == wire.MisconfiguredClient {
 		f.Cause += " Storing a corrected client secret resumes the revocations."
 		return e.integrationFinding(f, button{Name: "Replace the secret", Path: "/edit#secret", Main: true})

@@ -115,8 +115,8 @@ func TestOneStateHasOneName(t *testing.T) {
 
 // TestSilentNodesLeaveDoubt: a node that does not answer may know of trouble.
 func TestSilentNodesLeaveDoubt(t *testing.T) {
-	w := apitest.NewWorld(t)
-	w.Facts = func(f *health.Facts) { f.Memory, f.Away = health.Memory{}, nil }
+	w := goodWorld(t)
+	silentNode(w)
 	p := w.SignIn(t, apitest.AdminKey)
 	for _, path := range []string{"/ui/", "/ui/cluster"} {
 		p.Sees(path, "Nothing is found, but not all is known", "n3")

@@ -5,12 +5,13 @@ import (
 
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/operations/display/rating"
 	"github.com/grantd/grantd/wire"
 )
 
 // stageLabels say how far an attempt to connect has got.
 var stageLabels = map[string]string{
-	wire.StageCreated:    "A link was made, and no attempt with it is known",
+	wire.StageCreated:    "A link was made, and nobody has gone on from its page",
 	wire.StageOpened:     "Opened the link, and could not go on",
 	wire.StageEntered:    "Entered credentials",
 	wire.StageDeviceCode: "A device code was issued",
@@ -45,17 +46,24 @@ func (a connectAttempt) AccountID() string {
 // IsConnected reports whether the link has connected its account.
 func (a connectAttempt) IsConnected() bool { return a.Stage == wire.StageConnected }
 
+// hasFailed reports whether the link's last step is a failure.
+func (a connectAttempt) hasFailed() bool {
+	return !a.IsConnected() && len(a.Failures) > 0 && !a.Failures[0].At.Before(a.At.Time)
+}
+
 // Result returns the mark of the attempt.
 func (a connectAttempt) Result() status {
 	switch {
 	case a.IsConnected():
-		return status{Look: "good", Mark: "connected"}
-	case len(a.Failures) > 0 && !a.Failures[0].At.Before(a.At.Time):
-		return status{Look: "bad", Mark: "failed"}
+		return status{Look: rating.Good, Mark: "connected"}
+	case a.hasFailed() && a.Failures[0].ApprovalRequired:
+		return status{Look: rating.Bad, Mark: "needs approval"}
+	case a.hasFailed():
+		return status{Look: rating.Bad, Mark: "failed"}
 	case a.Stage == wire.StageCreated:
-		return status{Mark: "not used"}
+		return status{Mark: "not started"}
 	}
-	return status{Look: "warn", Mark: "not finished"}
+	return status{Look: rating.Warning, Mark: "not finished"}
 }
 
 // LinkState says whether the link still works.
@@ -68,17 +76,19 @@ func (a connectAttempt) LinkState() string {
 
 // Hint names the way out for a successor, or the usual causes of an attempt that has stopped without a failure.
 func (a connectAttempt) Hint() string {
-	if a.Result().Look == "bad" && a.Failures[0].Reason == string(wire.CodeOtherIdentity) {
+	switch {
+	case a.hasFailed() && a.Failures[0].Reason == string(wire.CodeOtherIdentity):
 		return "If this person is a successor, let them take the account over with a link from the account's page."
+	case a.Stage == wire.StageCreated:
+		return "The person may have opened the link and left. grantd does not record that, because mail scanners and previews open links too."
+	case a.Stage == wire.StageAtProvider && !a.hasFailed():
+		return "The person has not come back. grantd cannot see the provider's pages: they may have left, or met an error there, such as a wrong callback URL or client id, or an administrator's block."
 	}
-	if a.Stage != wire.StageAtProvider || a.Result().Look == "bad" {
-		return ""
-	}
-	return "The person has not come back. grantd cannot see the provider's pages: they may have left, or met an error there, such as a wrong callback URL or client id, or an administrator's block."
+	return ""
 }
 
-// Explain says what the reason of a failure means.
-func (connectAttempt) Explain(reason string) string { return diagnose(reason).text }
+// Explain says what a failure means.
+func (connectAttempt) Explain(f wire.ConnectFailure) string { return diagnoseFailure(f).text }
 
 // attemptsOf returns a tenant's recent attempts to connect. id may be any text that a person has typed.
 func (v *visit) attemptsOf(id string) (all []connectAttempt) {

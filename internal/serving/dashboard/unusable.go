@@ -1,6 +1,9 @@
 package dashboard
 
-import "github.com/grantd/grantd/wire"
+import (
+	"github.com/grantd/grantd/internal/operations/display/rating"
+	"github.com/grantd/grantd/wire"
+)
 
 // unusableMarks are the marks of unusable accounts in lists, by cause.
 var unusableMarks = map[string]string{
@@ -12,9 +15,9 @@ var unusableMarks = map[string]string{
 
 func unusableMark(u *wire.Unusable) status {
 	if why, known := unusableMarks[u.Cause]; known {
-		return status{Look: "bad", Mark: "unusable: " + why}
+		return status{Look: rating.Bad, Mark: "unusable: " + why}
 	}
-	return status{Look: "bad", Mark: "unusable"}
+	return status{Look: rating.Bad, Mark: "unusable"}
 }
 
 // unusable is for an account that has the mark, and says why and what helps.
@@ -40,7 +43,7 @@ func (a accountFacts) unusable() status {
 		}
 		s = status{Title: "The provider refuses one token", Text: "Callers get no token for " + u.Resource + ", although the provider issues others. " + advice}
 	}
-	s.Look = "bad"
+	s.Look = rating.Bad
 	s.Text += " The account has been unusable since " + dayAndTime(u.Since) + "."
 	return s
 }

@@ -88,6 +88,8 @@ type Result struct {
 	Outcome Outcome `json:"outcome,omitempty"`
 	// Note says why the account was skipped or has failed.
 	Note string `json:"note,omitempty"`
+	// Integration is that of a disconnected account.
+	Integration string `json:"integration,omitempty"`
 	// Link is the connect link that was made for the account, if any.
 	Link model.Secret `json:"-"`
 }
