@@ -23,7 +23,7 @@ type Integrations struct {
 
 	refreshes     *prometheus.HistogramVec
 	refreshErrors *prometheus.CounterVec
-	proxy         proxyMetrics
+	proxy         *proxyMetrics
 	recent        recentErrors
 }
 

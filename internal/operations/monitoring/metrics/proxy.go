@@ -1,6 +1,7 @@
 package metrics
 
 import (
+	"sync"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -12,10 +13,22 @@ type proxyMetrics struct {
 	latency    *prometheus.HistogramVec
 	rateLimits *prometheus.CounterVec
 	waits      *prometheus.HistogramVec
+
+	mu sync.RWMutex
+	// series saves each call two searches by label values, which cost several times as much as counting.
+	series map[answerKey]answerSeries
 }
 
-func newProxyMetrics() proxyMetrics {
-	return proxyMetrics{
+type answerKey struct{ integration, answer string }
+
+type answerSeries struct {
+	requests prometheus.Counter
+	latency  prometheus.Observer
+}
+
+func newProxyMetrics() *proxyMetrics {
+	return &proxyMetrics{
+		series: make(map[answerKey]answerSeries),
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "grantd_proxy_requests_total", Help: "Requests that the proxy sent to providers' APIs. The answer is 2xx, 3xx, 4xx or 5xx, or none if the API did not answer.",
 		}, []string{"integration", "answer"}),
@@ -33,7 +46,24 @@ func newProxyMetrics() proxyMetrics {
 	}
 }
 
-func (m proxyMetrics) delete(labels prometheus.Labels) {
+func (m *proxyMetrics) seriesOf(key answerKey) answerSeries {
+	m.mu.RLock()
+	s, ok := m.series[key]
+	m.mu.RUnlock()
+	if ok {
+		return s
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	s = answerSeries{m.requests.WithLabelValues(key.integration, key.answer), m.latency.WithLabelValues(key.integration)}
+	m.series[key] = s
+	return s
+}
+
+func (m *proxyMetrics) delete(labels prometheus.Labels) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	clear(m.series)
 	m.requests.DeletePartialMatch(labels)
 	m.latency.DeletePartialMatch(labels)
 	m.rateLimits.DeletePartialMatch(labels)
@@ -45,10 +75,11 @@ var answerLabels = [...]string{"none", "1xx", "2xx", "3xx", "4xx", "5xx", "6xx",
 
 // Answered counts the answer of an API to a proxied request; status 0: there was none.
 func (m *Integrations) Answered(integration string, status int, latency time.Duration) {
-	label := m.labels.of(integration)
-	m.proxy.requests.WithLabelValues(label, answerLabels[min(max(status/100, 0), len(answerLabels)-1)]).Inc()
+	answer := answerLabels[min(status/100, len(answerLabels)-1)]
+	s := m.proxy.seriesOf(answerKey{m.labels.of(integration), answer})
+	s.requests.Inc()
 	if status != 0 {
-		m.proxy.latency.WithLabelValues(label).Observe(latency.Seconds())
+		s.latency.Observe(latency.Seconds())
 	}
 }
 
