@@ -50,7 +50,7 @@ func (v *visit) acceptEdit(name string, stored url.Values) bool {
 		return true
 	}
 	v.code, v.faults = http.StatusConflict, mergeEdit(form, seen, stored)
-	v.wrong = "Nothing was saved, because somebody else has saved a change since you opened this form. " +
+	v.wrong = "Nothing was saved, because somebody else or another tab has saved a change since you opened this form. " +
 		"The form now has that change and your input. Check it, and send it again."
 	return false
 }
