@@ -97,7 +97,7 @@ func (a accountFacts) notActive() status {
 	case wire.StateNeedsReauth:
 		s := status{Look: rating.Bad, Title: "Needs reauth: " + credentialTypeOf(a.Account).repair, Text: causeOf(a.Reason)}
 		if _, known := causes[a.Reason]; !known && a.Type != wire.TypeOAuth2 {
-			s.Text = "The " + credentialTypeOf(a.Account).noun + " no longer works. The reason is: " + cmp.Or(a.Reason, "not known") + "."
+			s.Text = "The " + credentialTypeOf(a.Account).noun + " no longer works. " + cmp.Or(knownReason(a.Reason), "The reason is: "+cmp.Or(a.Reason, "not known")+".")
 		}
 		if found := about(a.health, a.Integration, "needs_reauth"); len(found) > 0 {
 			s.Text += " It is one of many: " + found[0].Text + "."
@@ -172,7 +172,7 @@ func (a accountFacts) ownFailure() status {
 	case a.Failures > 0:
 		text := "grantd tries again by itself."
 		if i := slices.IndexFunc(a.history, func(l wire.HistoryLine) bool { return l.What == "refresh_failed" }); i >= 0 && a.history[i].Reason != "" {
-			text = "The provider says " + a.history[i].Reason + ". " + text
+			text = "The last refresh failed with " + a.history[i].Reason + ". " + explainReason(a.history[i].Reason) + " " + text
 		}
 		return status{Look: rating.Warning, Title: "Refreshes fail, " + strconv.Itoa(a.Failures) + " so far", Text: text}
 	case a.Replica:

@@ -28,6 +28,12 @@ func (b eventsBody) Names() (string, error) {
 	return string(text), err
 }
 
+// Reasons are the sentences for the reasons of events, in JSON for the script of the page.
+func (eventsBody) Reasons() (string, error) {
+	text, err := json.Marshal(reasonTexts())
+	return string(text), err
+}
+
 // Types are the values of the filter.
 func (eventsBody) Types() []string {
 	var all []string

@@ -66,5 +66,5 @@ func retryItem(ctx context.Context, api *client.Client, item batch.Item) (batch.
 	case a.Incident != "":
 		return batch.Result{Outcome: batch.Failed, Note: "It is still refused (" + a.Reason + "). " + model.IncidentAdvice}, nil
 	}
-	return batch.Result{Outcome: batch.Failed, Note: "It is still refused (" + a.Reason + ")."}, nil
+	return batch.Result{Outcome: batch.Failed, Note: "It is still refused (" + a.Reason + "). " + explainReason(a.Reason)}, nil
 }

@@ -32,8 +32,8 @@ func TestPagesShowWhyARevocationWaits(t *testing.T) {
 	}
 	operator := w.SignIn(t, apitest.AdminKey)
 	operator.Sees("/ui/integrations/slack", "HTTP 401 invalid_client", "corrected client secret")
-	operator.Sees("/ui/accounts/acme/gh", "HTTP 401 invalid_client", "Next try", "4 Mar 2036", "corrected client secret", "refused=1")
-	w.SignIn(t, apitest.AcmeKey).SeesNot("/ui/accounts/acme/gh", "invalid_client", "Next try", "refused=1")
+	operator.Sees("/ui/accounts/acme/gh", "HTTP 401 invalid_client", "Next try", "4 Mar 2036", "corrected client secret", "did not answer for a day.</div><b>1</b>")
+	w.SignIn(t, apitest.AcmeKey).SeesNot("/ui/accounts/acme/gh", "invalid_client", "Next try", "All other grants")
 	w.Call("DELETE", "/v1/tenants/acme", apitest.AdminKey, "")
 	operator.Sees("/ui/tenants/acme/deletion", "2 revocations of github", "HTTP 401 invalid_client", "4 Mar 2036", "corrected client secret")
 }

@@ -89,6 +89,7 @@ if (events?.dataset.stream) {
   const SHOWN = 200
   const AGAIN = 5_000 // ms
   const names = JSON.parse(events.dataset.names)
+  const reasons = new Map(Object.entries(JSON.parse(events.dataset.reasons)))
   const live = document.getElementById('live')
   const moment = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit', second: '2-digit', timeZone: 'UTC', timeZoneName: 'short' })
   let newest = []
@@ -117,6 +118,10 @@ if (events?.dataset.stream) {
     a.append(Object.assign(document.createElement('bdi'), { textContent: name }))
     return name === account ? [a] : [a, ' ', Object.assign(document.createElement('span'), { className: 'soft', textContent: account })]
   }
+  const explain = (type, reason) => { // as explainLine in codes.go
+    const text = type.startsWith('link:') && reasons.get('link:' + reason) || reasons.get(reason)
+    return text ? [text, ' ', Object.assign(document.createElement('code'), { className: 'soft', textContent: reason })] : [reason ?? '']
+  }
   const shorten = () => { // those of different shards come in any order
     newest = newest.sort((a, b) => b.timestamp.localeCompare(a.timestamp)).slice(0, SHOWN)
   }
@@ -126,7 +131,7 @@ if (events?.dataset.stream) {
     events.replaceChildren(...newest.map(({ type, timestamp, data }) => {
       const row = document.createElement('tr')
       const about = data.account ? link(data) : [data.integration ?? '']
-      row.append(cell('long', names[type] ?? type, document.createElement('br'), ...about), cell('more long', data.integration ?? ''), cell('more long', data.reason ?? ''), cell('', moment.format(new Date(timestamp))))
+      row.append(cell('long', names[type] ?? type, document.createElement('br'), ...about), cell('more long', data.integration ?? ''), cell('more long', ...explain(type, data.reason)), cell('', moment.format(new Date(timestamp))))
       return row
     }))
     askForNames()
