@@ -163,7 +163,7 @@ soak-outside: ## test with more outside programs: all pages in a browser, Next.j
 	dir=$$(mktemp -d) && echo "pictures of all pages: $$dir" && GRANTD_PICTURES=$$dir GRANTD_ALL_PICTURES=$$dir $(GO) test -count 1 -timeout 1h -run 'TestPicturesOfTheManual$$' ./tests/pages
 	$(GO) test -v -count 1 -timeout 1h -run 'TestPackedComponentInBundlers$$' ./tests/pages -bundlers
 	FIREWALL_FOR=5m $(GO) test -v -count 1 -timeout 1h -run 'TestFirewallLosesNobody$$' ./tests/grants
-	MCP_ALL_CLIENTS=1 $(GO) test -v -count 1 -timeout 1h -run 'TestAgents(AskToConnect|ReadWhatServersSay)$$' ./tests/mcp
+	MCP_ALL_CLIENTS=1 $(GO) test -v -count 1 -timeout 1h -run 'TestAgents(AskToConnect|ReadWhatServersSay|UseGitea)$$' ./tests/mcp
 	$(GO) test -v -count 1 -timeout 1h -run 'TestGeneratedClientsOfOtherLanguages$$' ./tests/sdk -languages.all
 
 .PHONY: pictures

@@ -59,6 +59,9 @@ type NewKey struct {
 	Allow []string `json:"allow,omitzero" clean:"text" form:"rules"`
 	// The tools of MCP servers that the key may call through the proxy, such as `get_*`.
 	MCPTools []string `json:"mcp_tools,omitzero" clean:"text" form:"rules"`
+	// If true, `/v1/mcp` offers two tools with which a model sends the requests in `allow` to the APIs of the key's
+	// accounts. A minted key has them only if it asks for them, and its parent has them.
+	APITools bool `json:"api_tools,omitempty"`
 	// The narrow token to which the key is limited. The key gets it in place of an account's default token,
 	// and cannot have `admin` or `accounts:write`.
 	Narrowing *Narrowing `json:"narrowing,omitempty"`
@@ -98,6 +101,8 @@ type Key struct {
 	Allow []string `json:"allow,omitempty"`
 	// The tools of MCP servers that the key may call through the proxy, such as `get_*`.
 	MCPTools []string `json:"mcp_tools,omitempty"`
+	// If true, `/v1/mcp` offers two tools with which a model sends the requests in `allow`.
+	APITools bool `json:"api_tools,omitempty"`
 	// How many requests a second the key may send to each node. The default is the setting
 	// `limits.key_requests`.
 	MaxRate int `json:"max_rate,omitempty"`
@@ -161,7 +166,7 @@ func (k Key) Edit() KeyDeclaration {
 	return KeyDeclaration{ExpiresAt: k.ExpiresAt, NewKey: NewKey{
 		Name: k.Name, Tenant: k.Tenant, User: k.User, RequireUser: k.RequireUser, ConfirmURL: k.ConfirmURL, Integrations: k.Integrations,
 		Permissions: k.Permissions, Accounts: k.Accounts, Agent: k.Agent, Allow: k.Allow, MCPTools: k.MCPTools, MaxRate: k.MaxRate,
-		Narrowing: k.Narrowing, AllUsers: k.AllUsers,
+		Narrowing: k.Narrowing, AllUsers: k.AllUsers, APITools: k.APITools,
 	}}
 }
 

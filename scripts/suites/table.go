@@ -69,7 +69,7 @@ var suites = []*suite{
 		tests: []pattern{
 			"internal/node", "actors/...", "tests/sim", "tests/behaviour", "cluster/...", "storage/...", "envelope/...", "wire/...", "client/...", "bench/...",
 			"internal/operations/moving/accountfile/nango", "internal/activity/audit/...", "internal/util/cache", "internal/operations/backup/...", "internal/cli/...", "internal/connect", "internal/connect/exchange", "internal/activity/events/...",
-			"internal/oauth/integrationcheck", "internal/serving/mcpgateway", "internal/model/listing", "internal/operations/monitoring/...", "internal/oauth/...",
+			"internal/oauth/integrationcheck", "internal/serving/mcpgateway", "internal/serving/apitools", "internal/model/listing", "internal/operations/monitoring/...", "internal/oauth/...",
 			"internal/util/outgoing", "internal/serving/proxy", "internal/registry/...", "internal/serving/...", "internal/connect/scenarios", "internal/operations/fencing/scenarios",
 		},
 	},

@@ -25,6 +25,9 @@ var knownAccessScripts = map[string]string{
 
 	"a consultant connects a site for each of two tenants": "independent sites; key acme/a name=k may=proxy; key globex/a name=l may=proxy" +
 		"; invite acme/a; follow ada orgs=x; invite globex/a; follow ada orgs=y; invite acme/a; follow ada orgs=x",
+	"models call the APIs of two users": "independent sites; invite acme/a user=ada; follow ada orgs=x; invite acme/b user=bob; follow bob orgs=y" +
+		"; key acme/a name=k may=proxy+keys:mint api-tools; mint acme/a name=l by=k user=ada may=proxy api-tools" +
+		"; mint acme/a name=m by=k user=bob may=proxy; key acme/b name=n limited-key may=proxy only-records api-tools; delete-key name=k",
 	"two links take an account over": "independent mailboxes; " + adaConnects +
 		"; invite acme/a allow_other_identity; invite acme/a allow_other_identity; follow bob; follow cy back=1",
 	"a key is deleted while a node is down": "independent mailboxes three-nodes; " + adaConnects + "; key acme/a name=k may=proxy; stop; delete-key name=k; start",

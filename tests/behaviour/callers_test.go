@@ -30,6 +30,8 @@ type order struct {
 	hasAllUsers  bool
 	// isOnlyForRecords limits the proxy to GET /records.
 	isOnlyForRecords bool
+	// hasAPITools lets a model send what the key's rules allow.
+	hasAPITools bool
 	// confirms is set if its links lead to a page of the application.
 	confirms bool
 }
@@ -37,7 +39,7 @@ type order struct {
 func orderOf(s scriptStep) order {
 	o := order{
 		tenant: s.tenant(), user: s.trait("user"), permissions: s.list("may"), isAgent: s.has("agent"), hasAllUsers: s.has("all-users"),
-		isOnlyForRecords: s.has("only-records"), confirms: s.confirms || s.has("component"),
+		isOnlyForRecords: s.has("only-records"), hasAPITools: s.has("api-tools"), confirms: s.confirms || s.has("component"),
 	}
 	if s.has("all-tenants") {
 		o.tenant = wire.All
@@ -62,11 +64,14 @@ func (o order) request() map[string]any {
 	}{
 		"user": {o.user != "", o.user}, "accounts": {o.accounts != nil, o.accounts}, "permissions": {len(o.permissions) > 0, o.permissions},
 		"agent": {o.isAgent, "assistant"}, "all_users": {o.hasAllUsers, true}, "allow": {o.isOnlyForRecords, []string{"GET /records", "GET " + sitePath + "*/records"}},
-		"confirm_url": {o.confirms, confirmPage},
+		"confirm_url": {o.confirms, confirmPage}, "api_tools": {o.hasAPITools, true},
 	} {
 		if field.isSet {
 			fields[name] = field.value
 		}
+	}
+	if o.hasAPITools && !o.isOnlyForRecords {
+		fields["allow"] = []string{"GET /**", "POST /**"}
 	}
 	return fields
 }
@@ -136,7 +141,7 @@ func (p *player) mintKey(i int, s scriptStep) {
 	var made wire.MintedKey
 	if p.create(i, parent, "POST /v1/keys:mint", asked.request(), &made) {
 		p.access.derived(&caller{order: asked, name: s.trait("name"), key: made.Secret, parent: parent})
-	} else if parent.name == operator {
+	} else if parent.name == operator && !asked.hasAPITools {
 		p.access.refused(i, "the operator's minted key")
 	}
 }

@@ -7,6 +7,7 @@
 //   - player_test.go plays them, with the steps in steps_test.go, jobs_test.go, calls_test.go, edits_test.go, moving_test.go
 //     and browser_test.go.
 //   - callers_test.go, invitations_test.go and reads_test.go have the steps of keys, sessions and links that change hands.
+//     tools_test.go has the calls of a model.
 //     services_test.go and directories_test.go have the providers' APIs, whose answers name the consent that opened them.
 //   - provider_test.go has the kinds of providers and their capacities, and faults_test.go the faults inside a node.
 //

@@ -1,6 +1,7 @@
 package behaviour
 
 import (
+	"cmp"
 	"maps"
 	"math/rand/v2"
 	"slices"
@@ -137,6 +138,10 @@ func (g *generator) drawOrder(s *scriptStep) {
 	s.traits += " may=" + permissions + g.sometimes(2, "agent")
 	if !strings.Contains(permissions, "tokens:read") && strings.Contains(permissions, "proxy") {
 		s.traits += g.sometimes(5, "only-records")
+		isOperatorsMint := s.kind == "mint" && cmp.Or(s.trait("by"), operator) == operator
+		if !isOperatorsMint && len(g.steps)%3 > 0 { // A further draw would change the scripts of all seeds.
+			s.traits += " api-tools"
+		}
 	}
 	if s.has("agent") && !s.has("user") && !s.has("limited-key") {
 		s.traits += g.sometimes(3, "all-users")

@@ -24,6 +24,8 @@ type accessJudge struct {
 	accounts map[string]*place
 	// names has the accounts that have ever existed, and codes those of the confirmations.
 	names, codes []string
+	// toolAccounts has the names under which /v1/mcp has listed accounts.
+	toolAccounts []string
 }
 
 // place is an account from its first consent to its deletion. A later account with the same name is another place.
@@ -245,6 +247,8 @@ func barFromRecord(c *caller, given *consent, call, company string) string {
 	switch {
 	case !given.isConnected():
 		return "no connected account has that consent"
+	case isToolCall(call) && c.barFromTools(given.place) != "":
+		return c.barFromTools(given.place)
 	case !strings.HasSuffix(call, "/records") && c.isOnlyForRecords:
 		return "its key allows only other requests"
 	case company != "" && !slices.Contains(given.place.companies, company) && !couldBypassProxy:
@@ -273,6 +277,8 @@ func barFromAddress(c *caller, given *consent, call string) string {
 		return given.objection
 	case given.place.isDeleted:
 		return "its account was deleted"
+	case isToolCall(call): // A model tells accounts apart by their holders.
+		return cmp.Or(c.barFromTools(&at), c.barFrom(&at, wire.PermProxy))
 	}
 	return c.barFrom(&at, wire.PermAccountsRead, wire.PermTokensRead)
 }

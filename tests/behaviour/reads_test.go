@@ -49,6 +49,7 @@ func (p *player) readEverything(node string, isSettled bool) {
 		for _, call := range readsOfKeys {
 			p.ask(node, c, call, nil)
 		}
+		p.readWithTools(node, c, isSettled)
 	}
 }
 

@@ -110,7 +110,7 @@ var traitNames = []string{
 	"count", "from", "bulk", // See moving_test.go.
 
 	// Callers; see [orderOf]. "name" is the one that a step makes or changes, and "by" the one that makes the request.
-	"name", "by", "may", "agent", "all-users", "all-tenants", "only-records", "component",
+	"name", "by", "may", "agent", "all-users", "all-tenants", "only-records", "api-tools", "component",
 	"directory", // The tenant whose directory the person names at the provider.
 
 	"browser", // Another person's browser opens the app.

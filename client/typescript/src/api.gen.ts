@@ -1291,6 +1291,8 @@ export type CreatedKey = {
   allow?: Array<string>
   /** The tools of MCP servers that the key may call through the proxy, such as `get_*`. */
   mcp_tools?: Array<string>
+  /** If true, `/v1/mcp` offers two tools with which a model sends the requests in `allow`. */
+  api_tools?: boolean
   /** How many requests a second the key may send to each node. The default is the setting `limits.key_requests`. */
   max_rate?: number
   /** When the key was created. */
@@ -2042,6 +2044,8 @@ export type Key = {
   allow?: Array<string>
   /** The tools of MCP servers that the key may call through the proxy, such as `get_*`. */
   mcp_tools?: Array<string>
+  /** If true, `/v1/mcp` offers two tools with which a model sends the requests in `allow`. */
+  api_tools?: boolean
   /** How many requests a second the key may send to each node. The default is the setting `limits.key_requests`. */
   max_rate?: number
   /** When the key was created. */
@@ -2087,6 +2091,8 @@ export type KeyDeclaration = {
   allow?: Array<string>
   /** The tools of MCP servers that the key may call through the proxy, such as `get_*`. */
   mcp_tools?: Array<string>
+  /** If true, `/v1/mcp` offers two tools with which a model sends the requests in `allow` to the APIs of the key's accounts. A minted key has them only if it asks for them, and its parent has them. */
+  api_tools?: boolean
   /** The narrow token to which the key is limited. The key gets it in place of an account's default token, and cannot have `admin` or `accounts:write`. You can change this limit, but not remove it. */
   narrowing?: Narrowing
   /** How many requests a second the key may send to each node. The default is the setting `limits.key_requests`. */
@@ -2272,6 +2278,8 @@ export type MintedKey = {
   allow?: Array<string>
   /** The tools of MCP servers that the key may call through the proxy, such as `get_*`. */
   mcp_tools?: Array<string>
+  /** If true, `/v1/mcp` offers two tools with which a model sends the requests in `allow`. */
+  api_tools?: boolean
   /** How many requests a second the key may send to each node. The default is the setting `limits.key_requests`. */
   max_rate?: number
   /** When the key was created. */
@@ -2509,6 +2517,8 @@ export type NewKey = {
   allow?: Array<string>
   /** The tools of MCP servers that the key may call through the proxy, such as `get_*`. */
   mcp_tools?: Array<string>
+  /** If true, `/v1/mcp` offers two tools with which a model sends the requests in `allow` to the APIs of the key's accounts. A minted key has them only if it asks for them, and its parent has them. */
+  api_tools?: boolean
   /** The narrow token to which the key is limited. The key gets it in place of an account's default token, and cannot have `admin` or `accounts:write`. */
   narrowing?: Narrowing
   /** How many requests a second the key may send to each node. The default is the setting `limits.key_requests`. */
@@ -2586,6 +2596,8 @@ export type NewMintedKey = {
   allow?: Array<string>
   /** The tools of MCP servers that the key may call through the proxy, such as `get_*`. */
   mcp_tools?: Array<string>
+  /** If true, `/v1/mcp` offers two tools with which a model sends the requests in `allow` to the APIs of the key's accounts. A minted key has them only if it asks for them, and its parent has them. */
+  api_tools?: boolean
   /** The narrow token to which the key is limited. The key gets it in place of an account's default token, and cannot have `admin` or `accounts:write`. */
   narrowing?: Narrowing
   /** How many requests a second the key may send to each node. They also count against the parent's limit. */

@@ -61,6 +61,8 @@ func keysCreate() command.Command {
 	}
 }
 
+const apiToolsUsage = "offer the tools at /v1/mcp with which a model sends the requests of --allow to the APIs of the key's accounts"
+
 const allUsersUsage = "let the key of an agent reach the accounts of all users. Without this flag, --user and --accounts, it reaches only shared accounts"
 
 // keyFlags are the flags that describe a key.
@@ -88,6 +90,7 @@ func (o *keyFlags) register(fs *pflag.FlagSet) {
 		return nil
 	})
 	fs.StringVar(&o.tools, "mcp-tools", "", "`names` of the tools of MCP servers that the key may call through the proxy, separated by commas, such as 'list_issues,get_*' (default: any tool; with --allow, no tool)")
+	fs.BoolVar(&n.APITools, "api-tools", false, apiToolsUsage)
 	o.narrow.Register(fs, "each token of the key")
 	fs.IntVar(&n.MaxRate, "max-rate", 0, "`requests` a second that the key may make to a node (default: as the node's configuration says)")
 }
@@ -104,6 +107,7 @@ func (o *keyFlags) over(in *command.Input, n wire.NewKey) (wire.NewKey, error) {
 		"agent":        func() { n.Agent = o.key.Agent },
 		"ttl":          func() { n.TTL = o.key.TTL },
 		"allow":        func() { n.Allow = o.key.Allow },
+		"api-tools":    func() { n.APITools = o.key.APITools },
 		"max-rate":     func() { n.MaxRate = o.key.MaxRate },
 		"integrations": func() { n.Integrations = clean.List(o.integrations) },
 		"permissions":  func() { n.Permissions = clean.List(clean.Word(o.permissions)) },
@@ -183,7 +187,10 @@ func policy(k wire.Key) string {
 		all = append(all, "tool "+tool)
 	}
 	if len(all) == 0 {
-		return wire.All
+		all = append(all, wire.All)
+	}
+	if k.APITools {
+		all = append(all, "API tools")
 	}
 	return strings.Join(all, ", ")
 }

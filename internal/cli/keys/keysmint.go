@@ -41,6 +41,7 @@ key does. A limit that you leave out is the same as that key's.`,
 				return nil
 			})
 			fs.StringVar(&tools, "mcp-tools", "", "`names` of the tools of MCP servers that the key may call, separated by commas")
+			fs.BoolVar(&n.APITools, "api-tools", false, apiToolsUsage)
 			narrow.Register(fs, "each token of the key")
 			fs.IntVar(&n.MaxRate, "max-rate", 0, "`requests` a second that the key may make to a node")
 			flags.JSON(fs, &asJSON)

@@ -36,6 +36,8 @@ type Key struct {
 	// rules for requests to APIs, MCPTools the tools of MCP servers. If both are empty, all
 	// requests are allowed.
 	Allow, MCPTools []string
+	// APITools lets a model choose requests within Allow. See apitools.go.
+	APITools bool
 	// Narrowing is the token that the key gets in place of an account's default token. See narrow.go.
 	Narrowing model.Narrowing
 	// Agent is the name of the AI agent that the key is for; empty: none. Each token
@@ -173,15 +175,16 @@ func (k *Key) CoversAccounts(o *Key) bool {
 
 // Keeps reports whether k has the same limits as old, and all of its permissions. The name and the expiry
 // may differ. A wider limit is a difference too, because minted keys would inherit it. They do not inherit
-// AllUsers, so k may gain that.
+// AllUsers and APITools, so k may gain those.
 func (k *Key) Keeps(old *Key) bool {
 	if k.AllUsers {
 		old = old.withAllUsers()
 	}
 	sameScope := k.Covers(old) && old.Covers(k)
 	sameLimits := k.Agent == old.Agent && k.AllUsers == old.AllUsers && k.MaxRate == old.MaxRate && k.RequireUser == old.RequireUser
+	keepsAPITools := k.APITools || !old.APITools
 	isLost := func(permission string) bool { return !k.Can(permission) }
-	return sameScope && sameLimits && !slices.ContainsFunc(old.Permissions, isLost)
+	return sameScope && sameLimits && keepsAPITools && !slices.ContainsFunc(old.Permissions, isLost)
 }
 
 // OutlivedBy reports whether o expires later than k.

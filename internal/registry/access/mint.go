@@ -20,7 +20,8 @@ func Mintable(permission string) bool {
 }
 
 // Derive returns the key that k mints. It has the limits of spec, and those of k where spec has none, and
-// it expires no later than k. It does not inherit AllUsers, which is no limit. A new key must then pass [Key.CheckMinted].
+// it expires no later than k. It does not inherit AllUsers and APITools, which are no limits. A new key must then pass
+// [Key.CheckMinted].
 func (k *Key) Derive(spec Key) *Key {
 	o := &spec
 	o.Parent = k
@@ -43,7 +44,7 @@ func (k *Key) Derive(spec Key) *Key {
 }
 
 // CheckMinted returns an error that wraps [ErrWider] if o, which is derived from k, could do anything
-// that k cannot, apart from what [Key.asParent] allows. It also returns [ErrNoUser].
+// that k cannot, apart from what [Key.asParent] allows. It also returns [ErrNoUser], and the error of [Key.CheckAPITools].
 func (k *Key) CheckMinted(o *Key) error {
 	for _, p := range o.Permissions {
 		if !k.Can(p) || !Mintable(p) {
@@ -57,10 +58,12 @@ func (k *Key) CheckMinted(o *Key) error {
 		return fmt.Errorf("%w, whose max_rate is %d", ErrWider, k.MaxRate)
 	case k.SharedOnly() && o.AllUsers:
 		return fmt.Errorf("%w, which is for an agent and lacks all_users", ErrWider)
+	case o.APITools && !k.APITools:
+		return fmt.Errorf("%w, which lacks api_tools", ErrWider)
 	case !k.asParent().Covers(o):
 		return fmt.Errorf("%w; stay within its tenant, user, integrations, accounts, policy and narrowing, and keep its confirm_url", ErrWider)
 	}
-	return k.CheckNamesUser(o.User)
+	return cmp.Or(o.CheckAPITools(), k.CheckNamesUser(o.User))
 }
 
 // asParent returns the scope within which k mints. A backend's key may name the agent for all the keys that it mints.

@@ -19,7 +19,10 @@ const (
 
 // checkKey returns a model.ErrInvalid that says what is wrong with a key's name or
 // scope.
-func checkKey(k access.Key) error {
+func checkKey(k access.Key) error { return cmp.Or(checkOwnLimits(k), k.CheckAPITools()) }
+
+// checkOwnLimits is the part of checkKey that does not depend on what a minted key inherits.
+func checkOwnLimits(k access.Key) error {
 	if len(k.Name) > maxKeyName || model.HasControl(k.Name) {
 		return model.Invalid("name must have at most %d bytes and no control characters", maxKeyName)
 	}

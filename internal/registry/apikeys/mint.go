@@ -36,6 +36,7 @@ type mintedClaims struct {
 	Permissions  []string    `json:"permissions"`
 	Allow        []string    `json:"allow,omitempty"`
 	MCPTools     []string    `json:"mcp_tools,omitempty"`
+	APITools     bool        `json:"api_tools,omitempty"`
 	Agent        string      `json:"agent,omitempty"`
 	MaxRate      int         `json:"max_rate,omitempty"`
 	CreatedAt    time.Time   `json:"created_at"`
@@ -56,7 +57,7 @@ func (st *Store) Mint(ctx context.Context, parent string, spec access.Key) (*acc
 	if !ok {
 		return nil, model.Secret{}, ErrCannotMint
 	}
-	if err := checkKey(spec); err != nil {
+	if err := checkOwnLimits(spec); err != nil {
 		return nil, model.Secret{}, err
 	}
 	var id [8]byte
@@ -65,6 +66,7 @@ func (st *Store) Mint(ctx context.Context, parent string, spec access.Key) (*acc
 		ID: hex.EncodeToString(id[:]), Parent: reminder, Tenant: spec.Tenant, User: spec.User, AllUsers: spec.AllUsers, ConfirmURL: spec.ConfirmURL,
 		Integrations: spec.Integrations, Accounts: spec.Accounts, Permissions: spec.Permissions, Allow: spec.Allow, MCPTools: spec.MCPTools,
 		Agent: spec.Agent, MaxRate: spec.MaxRate, CreatedAt: time.Now().UTC(), ExpiresAt: spec.ExpiresAt, Narrowing: spec.Narrowing,
+		APITools: spec.APITools,
 	}
 	k, ok := st.mintedKey(&claims)
 	if !ok {
@@ -96,6 +98,7 @@ func (st *Store) mintedKey(c *mintedClaims) (*access.Key, bool) {
 		ID: parentID + "." + c.ID, Tenant: c.Tenant, User: c.User, AllUsers: c.AllUsers, ConfirmURL: c.ConfirmURL,
 		Integrations: c.Integrations, Accounts: c.Accounts, Permissions: c.Permissions, Allow: c.Allow, MCPTools: c.MCPTools,
 		Agent: c.Agent, MaxRate: c.MaxRate, CreatedAt: c.CreatedAt, ExpiresAt: c.ExpiresAt, Narrowing: c.Narrowing,
+		APITools: c.APITools,
 	}), true
 }
 
@@ -111,6 +114,7 @@ func (st *Store) authenticateMinted(presented string) (*access.Key, bool) {
 	if !ok || k.Expired(st.now()) || !st.jobs.Admits(k) {
 		return nil, false
 	}
+	k.APITools = k.APITools && k.Parent.APITools // Release 1.4.0 drops that field of a parent, and keeps its epoch.
 	// The deletion of a tenant removes its stored keys, but this key's parent may be for all tenants.
 	deletion, err := st.jobs.Deletion(k.Tenant)
 	return k, errors.Is(err, model.ErrNotFound) || err == nil && deletion.Precedes(k)

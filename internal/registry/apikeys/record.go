@@ -26,6 +26,7 @@ type storedKey struct {
 	Permissions  []string  `json:"permissions"`
 	Allow        []string  `json:"allow,omitempty"`
 	MCPTools     []string  `json:"mcp_tools,omitempty"`
+	APITools     bool      `json:"api_tools,omitempty"` // Release 1.4.0 ignores it, and offers no such tools.
 	MaxRate      int       `json:"max_rate,omitempty"`
 	storedHash
 	CreatedAt time.Time     `json:"created_at"`
@@ -45,7 +46,7 @@ func (k *keyEntry) encode() ([]byte, error) {
 	s := storedKey{
 		Name: k.Name, Tenant: k.Tenant, Integrations: k.Integrations, Permissions: k.Permissions,
 		Accounts: accounts, Agent: k.Agent, ExpiresAt: k.ExpiresAt, Allow: k.Allow, MCPTools: k.MCPTools, MaxRate: k.MaxRate,
-		User: k.User, AllUsers: k.AllUsers, ConfirmURL: k.ConfirmURL, CreatedAt: k.CreatedAt, CreatedBy: k.CreatedBy,
+		User: k.User, AllUsers: k.AllUsers, APITools: k.APITools, ConfirmURL: k.ConfirmURL, CreatedAt: k.CreatedAt, CreatedBy: k.CreatedBy,
 	}
 	if k.Origin.Maker().Version > 0 { // Otherwise it is derived from CreatedBy.
 		s.Origin = k.Origin
@@ -72,7 +73,7 @@ func decodeKey(id string, b []byte) (*keyEntry, error) {
 	k := &keyEntry{Key: access.Key{
 		ID: id, Name: s.Name, Tenant: s.Tenant, User: s.User, ConfirmURL: s.ConfirmURL, Integrations: s.Integrations, Permissions: s.Permissions,
 		Agent: s.Agent, CreatedAt: s.CreatedAt, CreatedBy: s.CreatedBy, ExpiresAt: s.ExpiresAt, Allow: s.Allow, MCPTools: s.MCPTools, MaxRate: s.MaxRate,
-		AllUsers: s.AllUsers, RequireUser: s.requiresUser(), Origin: s.Origin, Narrowing: narrowing,
+		AllUsers: s.AllUsers, APITools: s.APITools, RequireUser: s.requiresUser(), Origin: s.Origin, Narrowing: narrowing,
 	}}
 	if k.Origin == nil && k.CreatedBy != "" {
 		k.Origin = access.Origin{{Key: k.CreatedBy, At: k.CreatedAt}}

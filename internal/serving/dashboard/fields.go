@@ -49,6 +49,7 @@ var fields = map[string]field{
 	"user":           {"user", "User", "Enter the id of a user, or nothing. A user's key is for one tenant, and cannot do everything."},
 	"accounts":       {"accounts", "Accounts", "Write up to 100 accounts of the key's tenant, such as acme/crm, separated by blanks."},
 	"allow":          {"allow", "Requests", "Write a method and a path on each line, such as GET /contacts/**."},
+	"api_tools":      {"api_tools", "API tools", "Let the key call APIs, and name the requests that a model may send."},
 	"mcp_tools":      {"mcp_tools", "MCP tools", "Write names of tools, separated by blanks. A name may have a *, as in get_*."},
 	"integration":    {"integration", "Integration", "Enter the name of an integration. " + nameHint},
 	"url":            {"url", "URL", "Enter an address that this node can reach, such as https://app.example.com/hooks."},

@@ -192,7 +192,7 @@ func (v *visit) createKey() error {
 		Name: form.Get("name"), Agent: clean.Text(form.Get("agent")), Tenant: form.Get("tenant"), User: clean.Text(form.Get("user")),
 		Integrations: clean.List(form.Get("integrations")), Accounts: clean.List(form.Get("accounts")), Permissions: form["permission"],
 		Allow: filledLines(form.Get("allow")), MCPTools: clean.List(form.Get("mcp_tools")), TTL: clean.Text(form.Get("ttl")),
-		AllUsers: form.Has("all_users"),
+		AllUsers: form.Has("all_users"), APITools: form.Has("api_tools"),
 	}}
 	if f.ForAgent && f.Agent == "" {
 		v.fault(fields["agent"], fields["agent"].Hint)

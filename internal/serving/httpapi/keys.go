@@ -105,6 +105,7 @@ func decodeNewKey(body []byte) (in wire.NewKey, err error) {
 // keySpec converts and checks a request for a key.
 func keySpec(in wire.NewKey) (access.Key, error) {
 	k := access.Key{Name: in.Name, Tenant: in.Tenant, User: in.User, AllUsers: in.AllUsers, RequireUser: in.RequireUser, ConfirmURL: in.ConfirmURL, Permissions: in.Permissions, MaxRate: in.MaxRate, Allow: in.Allow, MCPTools: in.MCPTools}
+	k.APITools = in.APITools
 	if len(in.Name) > maxKeyName || model.HasControl(in.Name) {
 		return k, invalid("Field \"name\" must have at most %d bytes and no control characters.", maxKeyName)
 	}
@@ -306,6 +307,6 @@ func keyOf(k *access.Key) wire.Key {
 	return wire.Key{
 		ID: k.ID, Name: k.Name, Tenant: k.Tenant, Integrations: integrations, Accounts: accounts, Agent: k.Agent, Allow: k.Allow, MCPTools: k.MCPTools, MaxRate: k.MaxRate,
 		User: k.User, AllUsers: k.AllUsers, RequireUser: k.RequireUser, ConfirmURL: k.ConfirmURL, Permissions: listOf(k.Permissions), CreatedAt: wire.At(k.CreatedAt), CreatedBy: k.CreatedBy, ExpiresAt: wire.At(k.ExpiresAt),
-		Narrowing: narrowingOf(k.Narrowing),
+		Narrowing: narrowingOf(k.Narrowing), APITools: k.APITools,
 	}
 }

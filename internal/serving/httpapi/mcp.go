@@ -15,7 +15,7 @@ import (
 
 const mcpPath = "/v1/mcp"
 
-// serveMCP answers /v1/mcp with the tools of all MCP servers that the key may use.
+// serveMCP answers /v1/mcp with the tools of all MCP servers and APIs that the key may use.
 func (a *api) serveMCP(req *request) error {
 	if err := req.need(wire.PermProxy); err != nil {
 		return err

@@ -66,7 +66,7 @@ func TestMintedKeyCarriesEveryLimit(t *testing.T) {
 		t.Fatal("the key is refused")
 	}
 	for field, value := range reflect.ValueOf(*k).Fields() {
-		if value.IsZero() != slices.Contains([]string{"Name", "Session", "CreatedBy", "Person", "AllUsers", "RequireUser", "Rotations", "PreviousUntil", "ByPrevious", "Epoch", "RevokedVersions", "Retired", "Origin", "SessionOf"}, field.Name) {
+		if value.IsZero() != slices.Contains([]string{"Name", "Session", "CreatedBy", "Person", "AllUsers", "APITools", "RequireUser", "Rotations", "PreviousUntil", "ByPrevious", "Epoch", "RevokedVersions", "Retired", "Origin", "SessionOf"}, field.Name) {
 			t.Errorf("%s is %v", field.Name, value)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/grantd/grantd/internal/serving/apitools"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -41,7 +42,10 @@ func (x *exchange) call(ctx context.Context, name string, arguments json.RawMess
 		x.called.setTool(name)
 		return x.listConnections(ctx, all, arguments), nil
 	}
-	for _, c := range all {
+	if tool := apitools.Named(name); tool != nil && x.account == nil && x.key.HasAPITools() {
+		return x.callAPI(ctx, all, tool, arguments)
+	}
+	for _, c := range servers(all) {
 		if !c.direct && isToolOf(c.ownName(), name) {
 			c.setName(c.ownName())
 		} else if c.nameErr != nil && isToolOf(integrationName(c.integration), name) {

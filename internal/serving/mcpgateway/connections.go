@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	// maxConnections is how many accounts at MCP servers one key can use at /v1/mcp.
+	// maxConnections is how many accounts one key can use at /v1/mcp.
 	maxConnections = 200
 	// lookupTimeout bounds the search for a key's accounts, and the creation of a link.
 	lookupTimeout = 30 * time.Second
@@ -43,7 +43,7 @@ func reaches(key *access.Key, at address, a *model.AccountView) bool {
 	return key.Sees(a) && (named || a.User == "" || a.User == key.User)
 }
 
-// connection is an account at an MCP server, or the place of an account that the caller may connect.
+// connection is an account at an MCP server or an API, or the place of an account that the caller may connect.
 type connection struct {
 	address
 	integration *integration.Integration
@@ -79,6 +79,11 @@ func isNotConnected(err error) bool {
 	return errors.Is(err, model.ErrNeedsReauth) || errors.Is(err, model.ErrDisconnected) || errors.Is(err, model.ErrNotFound)
 }
 
+// servers returns the connections that are at MCP servers.
+func servers(all []*connection) []*connection {
+	return slices.DeleteFunc(slices.Clone(all), (*connection).isAPI)
+}
+
 // checkKey refuses a key that does not say for which tenant the agent acts.
 func (x *exchange) checkKey() error {
 	if x.account == nil && x.key.Tenant == wire.All && x.key.EveryAccount() {
@@ -103,9 +108,7 @@ func (x *exchange) connections(ctx context.Context) ([]*connection, error) {
 	if err := x.checkKey(); err != nil {
 		return nil, err
 	}
-	if x.key.HasPolicy() && len(x.key.MCPTools) == 0 {
-		return nil, nil
-	}
+	x.notOffered = notOffered{}
 	find := x.namedConnections
 	if x.key.EveryAccount() {
 		find = x.allConnections
@@ -144,7 +147,7 @@ func (x *exchange) namedConnections(ctx context.Context) (all []*connection, err
 		case errors.Is(err, model.ErrNotFound):
 		case err != nil:
 			return nil, err
-		case c.integration.MCP != nil:
+		case x.admits(c):
 			all = append(all, c)
 		}
 	}
@@ -167,8 +170,8 @@ func (x *exchange) allConnections(ctx context.Context) (all []*connection, err e
 			return c.ref == ref || integrationName(c.integration) == integrationName(in) &&
 				(c.account == nil || c.account.State != model.StateDisconnected || x.key.MayChange(c.account))
 		}
-		if in.MCP != nil && !slices.ContainsFunc(all, covers) {
-			all = append(all, &connection{address: address{ref: ref}, integration: in})
+		if c := (&connection{address: address{ref: ref}, integration: in}); x.admits(c) && !slices.ContainsFunc(all, covers) {
+			all = append(all, c)
 		}
 	}
 	return all, nil
@@ -181,9 +184,11 @@ func (x *exchange) listedConnections(ctx context.Context, q model.Query) (all []
 			return nil, err
 		}
 		at := address{ref: listed.Ref}
-		if in, ok := x.g.Integrations.Integration(listed.Integration); ok && in.MCP != nil && reaches(x.key, at, listed) {
+		if in, ok := x.g.Integrations.Integration(listed.Integration); ok && reaches(x.key, at, listed) {
 			account := *listed // A pointer into the page would keep all of it in memory.
-			all = append(all, &connection{address: at, integration: in, account: &account})
+			if c := (&connection{address: at, integration: in, account: &account}); x.admits(c) {
+				all = append(all, c)
+			}
 		}
 		if err := checkCount(all); err != nil {
 			return nil, err
@@ -197,7 +202,7 @@ func checkCount(all []*connection) error {
 		return nil
 	}
 	return &problem{Code: wire.CodeInvalidRequest, Detail: fmt.Sprintf(
-		"This API key has more than %d accounts at MCP servers. Limit it to one user, or to some integrations or accounts.", maxConnections)}
+		"This API key has more than %d accounts for /v1/mcp. Limit it to one user, or to some integrations or accounts.", maxConnections)}
 }
 
 // byAge orders connections from the oldest account to those that do not exist yet.

@@ -1,6 +1,6 @@
 // Package mcpgateway is grantd's own MCP server. It offers an agent the tools of all MCP servers
-// that the agent's API key may use, and it answers in place of a server whose account is missing
-// or no longer works.
+// that the agent's API key may use, and those of package apitools for its other accounts. It answers
+// in place of a server whose account is missing or no longer works.
 //
 // It promises that a tool's name never leads to another account than it was listed for, that a server
 // which fails or is slow hides no other server, and that no node keeps state which another node
@@ -21,9 +21,11 @@
 //	sessions.go      cancelled requests and ended sessions of legacy clients
 //	reply.go         the answer, as JSON or as a stream
 //	connections.go   the accounts and integrations that a key has
+//	offers.go        which of them are offered, and why others are not
 //	names.go         the names of connections and tools
 //	list.go          tools/list
 //	call.go          tools/call
+//	apicall.go       calls of the tools for APIs, which package apitools has
 //	audit.go         what the audit log says about a call
 //	result.go        a server's result, error and progress, as the client may get them
 //	failure.go       the result of a failed call, and whether it may have been carried out

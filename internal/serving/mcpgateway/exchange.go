@@ -52,6 +52,8 @@ type exchange struct {
 	session string // is empty unless the client has a session of the gateway
 	// called is filled in while the request calls a tool.
 	called ToolCall
+	// notOffered is from the last call of connections.
+	notOffered notOffered
 }
 
 func (g *Gateway) newExchange(w http.ResponseWriter, r *http.Request, caller Caller) *exchange {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/providers/profile"
+	"github.com/grantd/grantd/internal/serving/apitools"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -24,7 +25,7 @@ const (
 
 var listConnectionsDefinition = encode(fields{
 	"name": toolListConnections,
-	"description": "Lists the user's connected accounts, with the person who holds each, the organisations that it opens, the prefix of its tools' names, " +
+	"description": "Lists the user's connected accounts, with the person who holds each, the organisations that it opens, its API or the prefix of its tools' names, " +
 		"and the service's notes on how to use those tools. Call it before you first use a service, and to choose between several accounts of one service.",
 	"inputSchema": fields{"type": "object", "properties": fields{
 		"offset": fields{"type": "integer", "description": "The next_offset of an earlier result, to see further accounts."},
@@ -35,9 +36,10 @@ var listConnectionsDefinition = encode(fields{
 // listedConnection is a connection in a result.
 type listedConnection struct {
 	Name        string         `json:"name"`
-	ToolPrefix  string         `json:"tool_prefix"`
+	ToolPrefix  string         `json:"tool_prefix,omitempty"`
 	Integration string         `json:"integration"`
 	Connected   bool           `json:"connected"`
+	API         *apitools.API  `json:"api,omitempty"`
 	Profile     *listedProfile `json:"untrusted_profile,omitempty"`
 
 	Instructions *serverInstructions `json:"untrusted_instructions,omitempty"`
@@ -55,7 +57,7 @@ func (c *connection) hasProfile() bool {
 }
 
 // hasDetails reports whether toolListConnections says more about a connection than the list of tools does.
-func (c *connection) hasDetails() bool { return c.hasProfile() || c.instructions != nil }
+func (c *connection) hasDetails() bool { return c.hasProfile() || c.instructions != nil || c.isAPI() }
 
 // listConnections runs toolListConnections.
 func (x *exchange) listConnections(ctx context.Context, all []*connection, arguments json.RawMessage) object {
@@ -63,10 +65,13 @@ func (x *exchange) listConnections(ctx context.Context, all []*connection, argum
 	if arguments != nil && json.Unmarshal(arguments, &in) != nil {
 		return invalidArguments("offset must be a whole number.")
 	}
-	existing := slices.DeleteFunc(slices.Clone(all), func(c *connection) bool { return c.account == nil || c.superseded })
+	existing := slices.DeleteFunc(slices.Clone(all), func(c *connection) bool { return c.account == nil && !c.isAPI() || c.superseded })
 	from := min(max(in.Offset, 0), len(existing))
 	x.takeInventory(ctx, existing[from:], searchMaxAge)
 	out := fields{}
+	if from == 0 {
+		x.notOffered.addTo(out, "not_offered")
+	}
 	if next := from + x.addConnections(ctx, out, existing[from:]); next < len(existing) {
 		out["next_offset"] = next
 	}
@@ -91,7 +96,7 @@ func (x *exchange) addMentioned(ctx context.Context, out fields, mentioned []*co
 	}
 }
 
-// addConnections adds as many connections to a result as fit, and returns their number. They must have accounts.
+// addConnections adds as many connections to a result as fit, and returns their number.
 func (x *exchange) addConnections(ctx context.Context, out fields, all []*connection) int {
 	listed := []json.RawMessage{}
 	size := 0
@@ -99,10 +104,7 @@ func (x *exchange) addConnections(ctx context.Context, out fields, all []*connec
 		if size >= maxConnectionsBytes {
 			break
 		}
-		one := encode(listedConnection{
-			Name: c.name, ToolPrefix: c.prefix, Integration: c.integration.ID, Connected: c.connected(),
-			Profile: x.profileOf(ctx, &c.account.Account), Instructions: c.instructions,
-		})
+		one := encode(x.listed(ctx, c))
 		if c.instructions != nil {
 			out["about_instructions"] = untrustedInstructionsNotice
 		}
@@ -112,6 +114,19 @@ func (x *exchange) addConnections(ctx context.Context, out fields, all []*connec
 	out["about_connections"] = untrustedNotice // Members are sorted, so the model reads this first.
 	out["connections"] = listed
 	return len(listed)
+}
+
+func (x *exchange) listed(ctx context.Context, c *connection) listedConnection {
+	l := listedConnection{Name: c.name, Integration: c.integration.ID, Connected: c.connected(), Instructions: c.instructions}
+	if c.account != nil {
+		l.Profile = x.profileOf(ctx, c.record())
+	}
+	if c.isAPI() {
+		l.API = apitools.Describe(x.key, c.integration, c.record())
+	} else {
+		l.ToolPrefix = c.prefix
+	}
+	return l
 }
 
 // profileOf returns nil if an account has no profile, or if that does not open.

@@ -44,6 +44,7 @@ type inventory struct {
 // takeInventory asks all servers for their tools at the same time. A list that is younger than maxAge
 // is not requested again. It also gives the connections their instructions.
 func (x *exchange) takeInventory(ctx context.Context, all []*connection, maxAge time.Duration) inventory {
+	all = servers(all)
 	lists, errs := make([][]*tool, len(all)), make([]error, len(all))
 	var asked sync.WaitGroup
 	for i, c := range all {
@@ -101,7 +102,7 @@ func (x *exchange) listTools(ctx context.Context) (object, error) {
 	}
 	var found inventory
 	if x.options.SearchOnly {
-		for _, c := range all {
+		for _, c := range servers(all) {
 			if !c.connected() && !c.superseded {
 				found.notConnected = append(found.notConnected, c)
 			}
@@ -109,7 +110,7 @@ func (x *exchange) listTools(ctx context.Context) (object, error) {
 	} else {
 		found = x.takeInventory(ctx, all, 0)
 	}
-	tools := []json.RawMessage{}
+	tools := append([]json.RawMessage{}, x.apiToolDefinitions(all)...)
 	for _, c := range found.notConnected {
 		tools = append(tools, encode(connectTool(c)))
 	}
@@ -122,9 +123,11 @@ func (x *exchange) listTools(ctx context.Context) (object, error) {
 	if x.account == nil && slices.ContainsFunc(all, (*connection).hasDetails) {
 		tools = append(tools, listConnectionsDefinition)
 	}
-	result := fields{"tools": tools}
+	meta := fields{}
 	if len(found.unavailable) > 0 {
-		result["_meta"] = fields{metaUnavailable: found.unavailable}
+		meta[metaUnavailable] = found.unavailable
 	}
+	x.notOffered.addTo(meta, metaNotOffered)
+	result := fields{"tools": tools, "_meta": meta}
 	return x.cacheable(result), nil
 }

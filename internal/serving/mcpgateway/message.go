@@ -44,6 +44,8 @@ const (
 	// list of tools lacks.
 	metaProblem     = "dev.grantd/problem"
 	metaUnavailable = "dev.grantd/unavailable"
+	// metaNotOffered holds the accounts of the key that /v1/mcp does not offer.
+	metaNotOffered = "dev.grantd/not_offered"
 	// metaReplica marks a result for which a token from a replica was used.
 	metaReplica = "dev.grantd/replica"
 )

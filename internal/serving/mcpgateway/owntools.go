@@ -11,6 +11,7 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/access"
+	"github.com/grantd/grantd/internal/serving/apitools"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -139,6 +140,10 @@ func (x *exchange) searchTools(ctx context.Context, all []*connection, arguments
 	if slices.ContainsFunc(found.unavailable, func(p problem) bool { return p.Answer != nil }) {
 		out["about_unavailable"] = untrustedAnswerNotice
 	}
+	if slices.ContainsFunc(all, (*connection).isAPI) {
+		out["about_apis"] = "Further accounts have no tools of their own. " + toolListConnections + " lists them, and " + apitools.Read.Name + " calls their APIs."
+	}
+	x.notOffered.addTo(out, "not_offered")
 	x.addMentioned(ctx, out, append(mentioned, found.notConnected...))
 	return structuredResult(out)
 }
@@ -156,6 +161,10 @@ func (x *exchange) callByName(ctx context.Context, arguments json.RawMessage) (o
 	var in object
 	if json.Unmarshal(arguments, &in) != nil || in.text("name") == "" {
 		return invalidArguments("name must be the name of a tool."), nil
+	}
+	if in.text("name") == apitools.Write.Name && x.key.HasAPITools() { // The client would not know that it must ask its user.
+		x.called.setTool(apitools.Write.Name)
+		return invalidArguments(apitools.Write.Name + " can only be called directly, and not through " + toolCall + "."), nil
 	}
 	if quoted := in.text("arguments"); json.Valid([]byte(quoted)) { // Models sometimes encode the object twice.
 		in["arguments"] = json.RawMessage(quoted)

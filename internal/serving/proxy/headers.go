@@ -28,8 +28,8 @@ func MarkReplica(h http.Header, t model.Token) {
 	}
 }
 
-// ownHeader reports whether a header is for grantd and not for the API.
-func ownHeader(name string) bool {
+// IsOwnHeader reports whether a header with a canonical name is for grantd and not for the API.
+func IsOwnHeader(name string) bool {
 	return strings.HasPrefix(name, "Grantd-") || strings.HasPrefix(name, "X-Forwarded-") || name == "Authorization" || name == "Cookie" || name == "Dpop" ||
 		name == "Traceparent" || name == "Tracestate" // grantd continues the caller's trace, and providers learn nothing of it
 }
@@ -40,7 +40,7 @@ func ownHeader(name string) bool {
 func cleanRequest(h http.Header) {
 	key := callerKey(h)
 	for name, values := range h {
-		if ownHeader(name) || key != "" && slices.ContainsFunc(values, func(s string) bool { return strings.Contains(s, key) }) {
+		if IsOwnHeader(name) || key != "" && slices.ContainsFunc(values, func(s string) bool { return strings.Contains(s, key) }) {
 			delete(h, name)
 		}
 	}

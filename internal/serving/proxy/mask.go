@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/providers/apiauth"
 )
 
@@ -49,11 +50,18 @@ func (p *Proxy) sendMasked(req *http.Request, f *forward, mask apiauth.Mask) (*h
 }
 
 // masksCredential reports whether the caller may not read the credential, and the API may repeat it in any answer.
+// The answer to a composed request goes to a language model, so that is assumed of every API there.
 func (f *forward) masksCredential() bool {
-	return f.isConfined && (apiauth.UsesParameters(f.target.scheme) || f.target.tokenParameter() != "")
+	return f.isConfined && (f.isComposed || apiauth.UsesParameters(f.target.scheme) || f.target.tokenParameter() != "")
 }
 
-func (f *forward) credentialMask() apiauth.Mask {
+func (f *forward) credentialMask() (mask apiauth.Mask) {
+	if f.isComposed {
+		for _, secret := range f.target.scheme.Secrets(f.token) {
+			mask = append(mask, apiauth.NewMask(model.NewSecret(secret))...)
+		}
+		return mask
+	}
 	if apiauth.UsesParameters(f.target.scheme) {
 		return apiauth.ParameterMask(f.target.scheme, f.token)
 	}

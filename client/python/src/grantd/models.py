@@ -530,6 +530,8 @@ class MintedKey:
     has neither this field nor `mcp_tools`, it may send all requests."""
     mcp_tools: list[str] = field(default_factory=list)
     """The tools of MCP servers that the key may call through the proxy, such as `get_*`."""
+    api_tools: bool = False
+    """If true, `/v1/mcp` offers two tools with which a model sends the requests in `allow`."""
     max_rate: int | None = None
     """How many requests a second the key may send to each node. The default is the setting
     `limits.key_requests`."""
@@ -1121,6 +1123,10 @@ class NewMintedKey(TypedDict, total=False):
     this field and `mcp_tools`, the key has its parent's policy."""
     mcp_tools: list[str]
     """The tools of MCP servers that the key may call through the proxy, such as `get_*`."""
+    api_tools: bool
+    """If true, `/v1/mcp` offers two tools with which a model sends the requests in `allow` to the
+    APIs of the key's accounts. A minted key has them only if it asks for them, and its parent has
+    them."""
     narrowing: NewNarrowing
     """The narrow token to which the key is limited. The key gets it in place of an account's
     default token, and cannot have `admin` or `accounts:write`."""

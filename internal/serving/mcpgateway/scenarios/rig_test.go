@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -43,7 +44,7 @@ func (n node) admin(request, body string) string {
 // putAPI makes an integration whose API is at https://ID.example/v1.
 func (n node) putAPI(id string) {
 	n.t.Helper()
-	n.admin("PUT /v1/integrations/"+id, `{"provider":"custom","connect_by":"values","inputs":[{"name":"api_key","title":"API key"}],"api_base_url":"https://`+id+`.example/v1"}`)
+	n.admin("PUT /v1/integrations/"+id, `{"provider":"custom","return_origins":["https://app.example"],"connect_by":"values","inputs":[{"name":"api_key","title":"API key"}],"api_base_url":"https://`+id+`.example/v1"}`)
 }
 
 // connect gives a user of the tenant acme the account USER-INTEGRATION.
@@ -79,4 +80,47 @@ func (n node) mcp(key wire.Secret, method string, params any) string {
 	body, err := json.Marshal(map[string]any{"jsonrpc": "2.0", "id": 1, "method": method, "params": params})
 	n.Must(err)
 	return n.Call("n1", key, "POST /v1/mcp", string(body)).Body.String()
+}
+
+// tool calls a tool, and returns the text of its result, or else the response.
+func (n node) tool(key wire.Secret, name, arguments string) (text string, failed bool) {
+	n.t.Helper()
+	response := n.mcp(key, "tools/call", map[string]any{"name": name, "arguments": json.RawMessage(arguments)})
+	var decoded struct {
+		Result struct {
+			Content []struct{ Text string }
+			IsError bool
+		}
+	}
+	if json.Unmarshal([]byte(response), &decoded) != nil || len(decoded.Result.Content) == 0 {
+		return response, true
+	}
+	return decoded.Result.Content[0].Text, decoded.Result.IsError
+}
+
+func (n node) wantResult(key wire.Secret, name, arguments string, parts ...string) {
+	n.t.Helper()
+	text, failed := n.tool(key, name, arguments)
+	if failed {
+		n.t.Errorf("%s %s has failed: %s", name, arguments, text)
+	}
+	n.wantParts(text, parts...)
+}
+
+func (n node) wantFailure(key wire.Secret, name, arguments string, parts ...string) {
+	n.t.Helper()
+	text, failed := n.tool(key, name, arguments)
+	if !failed {
+		n.t.Errorf("%s %s has succeeded: %s", name, arguments, text)
+	}
+	n.wantParts(text, parts...)
+}
+
+func (n node) wantParts(text string, parts ...string) {
+	n.t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(text, part) {
+			n.t.Errorf("%s is missing in %.2000s", part, text)
+		}
+	}
 }
