@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/model"
@@ -105,10 +106,12 @@ func withheldScopes(a *model.AccountView) []string {
 func (r *record) endingOf(a *model.AccountView, err error) ending {
 	refusal, namesDuplicate := errors.AsType[*intake.DuplicateError](err)
 	switch {
-	case err == nil && (a.ID == r.Account || a.ID == ""):
-		return ending{outcome: OutcomeDone, missing: withheldScopes(a)}
 	case err == nil:
-		return ending{outcome: OutcomeDone, missing: withheldScopes(a), duplicate: a.ID}
+		end := ending{outcome: OutcomeDone, missing: withheldScopes(a), storedAt: cmp.Or(a.UpdatedAt, time.Now().UTC())}
+		if a.ID != r.Account {
+			end.duplicate = a.ID
+		}
+		return end
 	case namesDuplicate:
 		return ending{outcome: OutcomeDuplicate, duplicate: refusal.Account.ID, cause: err}
 	case intake.IsAlreadyConnected(err):

@@ -8,16 +8,16 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
-// A person whose flow has failed, or who has not allowed everything, can start again from the page
-// that says so. The page does not know the link. It has the state of the flow that has finished, which
-// works only in that flow's browser.
+// A person whose flow has failed, who has not allowed everything, or who is offered the wrong organisations can start
+// again from the page that says so. The page does not know the link. It has the state of the flow that has finished,
+// which works only in that flow's browser.
 
 // againUntil is how long people can start again: as long as they can return from the provider.
 func (r *record) againUntil() time.Time { return r.ExpiresAt.Add(FlowTTL) }
 
-// mayStartAgain reports whether the person can start again after a flow that has finished.
+// mayStartAgain reports whether the link lets the person start again after a flow that has finished.
 func (r *record) mayStartAgain(f *flow, now time.Time) bool {
-	if !now.Before(r.againUntil()) || r.offeredChoice(f) || r.isComplete() {
+	if !now.Before(r.againUntil()) || r.Held != nil || r.isComplete() {
 		return false
 	}
 	switch f.Step {
@@ -37,25 +37,21 @@ func (r *record) isComplete() bool {
 // startAgain begins another flow after the one with this secret has finished. It uses the same
 // variables.
 func (c *Connect) startAgain(ctx context.Context, name, secret, browser string) (Started, error) {
+	leave, err := c.entering.enter(ctx, name)
+	if err != nil {
+		return Started{}, err
+	}
+	defer leave()
 	r, _, err := c.load(name)
 	if err != nil {
 		return Started{}, err
 	}
-	f := r.find(secret)
-	if f == nil || !isSecret(browser) || !matches(f.Browser, "browser", browser) {
-		return Started{}, ErrNoLink
+	s := c.snapshot(ctx, name, r, caller{browser: browser, secret: secret}).decide()
+	if !s.mayTryAgain {
+		return Started{}, c.whyNotAgain(ctx, r, &s)
 	}
-	if err := c.checkNotEnded(r); err != nil {
+	if err := c.checkNotEnded(r); err != nil { // The snapshot goes on without the revocations, but a flow must not.
 		return Started{}, err
-	}
-	if now := time.Now(); !r.mayStartAgain(f, now) {
-		if now.Before(r.againUntil()) {
-			return Started{}, ErrUsed
-		}
-		return Started{}, ErrExpired
-	}
-	if c.accountChanged(ctx, r) {
-		return Started{}, ErrAccountChanged
 	}
 	in, ok := c.integration(r.Integration)
 	if !ok {
@@ -64,5 +60,27 @@ func (c *Connect) startAgain(ctx context.Context, name, secret, browser string) 
 	if err := in.Pause.Err(); err != nil {
 		return Started{}, err
 	}
-	return c.begin(ctx, name, r, in, browser, flow{Variables: f.Variables, Completes: !r.UsedAt.IsZero()})
+	if s.outcome == OutcomeChoose {
+		if r, err = c.withdrawChoice(ctx, name, r); err != nil {
+			return Started{}, err
+		}
+	}
+	return c.begin(ctx, name, r, in, browser, flow{Variables: s.flow.Variables, Completes: !r.UsedAt.IsZero()})
+}
+
+// whyNotAgain returns the error for a browser that may not start again.
+func (c *Connect) whyNotAgain(ctx context.Context, r *record, s *standing) error {
+	if !r.UsedAt.IsZero() || s.outcome == OutcomePending {
+		return ErrUsed
+	}
+	if !s.isOwn {
+		return ErrNoLink
+	}
+	if err := c.checkNotEnded(r); err != nil {
+		return err
+	}
+	if s.outcome == OutcomeChanged || c.accountChanged(ctx, r) {
+		return ErrAccountChanged
+	}
+	return ErrExpired
 }

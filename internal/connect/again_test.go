@@ -61,7 +61,7 @@ func TestPersonAllowsTheRest(t *testing.T) {
 			t.Fatal(err)
 		}
 		denied := r.Finish(t.Context(), "", url.Values{"error": {"access_denied"}, "iss": {issuerURL}, "state": {r.lastState()}}, again.Browser.Reveal())
-		if denied.Outcome != OutcomeDenied || denied.Again == "" {
+		if denied.Outcome != OutcomeDone || len(denied.Missing) != 1 || denied.Again == "" {
 			t.Errorf("declined: %+v", denied)
 		}
 		if again, err = r.Start(t.Context(), denied.Again, s.Browser.Reveal(), nil); err != nil {

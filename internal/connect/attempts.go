@@ -138,7 +138,7 @@ func (r *record) stage() Stage {
 		return StageAtProvider
 	case len(r.Flows) > 0:
 		return StageReturned
-	case r.Wrong > 0:
+	case r.Wrong+r.Unjudged > 0:
 		return StageEntered
 	case len(r.Failures) > 0 || r.ReportedExpired || r.ReportedNotBegun:
 		return StageOpened

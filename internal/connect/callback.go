@@ -13,7 +13,6 @@ import (
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/providers/catalog/hosts"
 	"github.com/grantd/grantd/internal/providers/catalog/urltext"
-	"github.com/grantd/grantd/internal/providers/integration"
 )
 
 // Outcome is the result of a callback.
@@ -50,48 +49,6 @@ const (
 	OutcomeTryAgain Outcome = "unavailable"   // the store did not answer
 )
 
-// Result is what a person sees after a callback.
-type Result struct {
-	Outcome Outcome
-	// Reason is an error code of the provider or of grantd, with letters, digits and . _ -
-	// only.
-	Reason string
-	// Cause is what else is known about a failure. It is for the log, and not for the person.
-	Cause error
-	// ReturnURL is where to send the person, with the outcome or the code of a held grant in its
-	// query; empty: the person gets a page.
-	ReturnURL         string
-	Product, Provider string
-	Branding          integration.Branding
-	Logo              string  // as in [View]
-	Missing           []Scope // that were requested and not granted
-	KeepsFirstScopes  bool    // another consent adds no scopes, until the person removes the app at the provider
-	Entered           bool    // the person has entered values, and was not at the provider
-	Installed         bool    // the account is an installation of the app, and not a user
-	// Again, in place of a link, lets the person start again in the same browser; empty: they
-	// cannot, or need not. PlainOrigins is as in [View].
-	Again        string
-	PlainOrigins []string
-	// Who is the account that is connected, or the one that the person should have signed in to.
-	Who Who
-	// SignedInAs is the person who was refused with [OutcomeOtherIdentity]. It is not masked.
-	SignedInAs Who
-	// HasInvalidated is set if the consent may have cost another account of the person its tokens.
-	HasInvalidated bool
-	// Choices are set with [OutcomeChoose]. Again is then the state for [Connect.Choose].
-	Choices []Choice
-	// AllowsSeveral is set if the person may take more than one of the choices.
-	AllowsSeveral bool
-	// ChoseNothing is set if the person has sent the form without a choice.
-	ChoseNothing bool
-	// ReplacesOrganisation is set if the account has organisations, and none of them is among the choices.
-	ReplacesOrganisation bool
-	// Approval is set if an administrator's approval may help the person.
-	Approval *Approval
-	// Account is the account that this answer has connected; the zero Ref: none.
-	Account model.Ref
-}
-
 // status returns the status that a return URL gets for an outcome.
 func (o Outcome) status() string {
 	switch o {
@@ -109,9 +66,7 @@ func (o Outcome) IsFailure() bool {
 	return !slices.Contains([]Outcome{OutcomeDone, OutcomePending, OutcomeChoose, OutcomeApprovalReported}, o)
 }
 
-// saidByProvider reports whether the provider itself answered with an error. If the person
-// then goes back and decides otherwise, the provider answers again, and the first outcome
-// must not be repeated.
+// saidByProvider reports whether the provider itself answered with an error.
 func (o Outcome) saidByProvider() bool { return o == OutcomeDenied || o == OutcomeRefused }
 
 const (
@@ -125,7 +80,7 @@ const (
 
 // Finish handles a provider's answer: the parameters of the callback, and the mark in the
 // browser's cookie. It uses the state up before it presents the code. A repeated callback
-// gets the same result, without a second exchange.
+// changes nothing, and gets the link's present state.
 //
 // integration names the integration whose own redirect URI got the answer; empty: the
 // shared redirect URI got it.
@@ -162,46 +117,23 @@ func (c *Connect) Finish(ctx context.Context, integration string, params url.Val
 	}
 	v.cause = v.causeOfRefusal()
 	switch v.outcome {
-	case outcomeTake:
+	case OutcomeUnknown:
+		if r.UsedAt.IsZero() {
+			return Result{Outcome: OutcomeUnknown, Cause: v.cause}
+		}
 	case outcomeConsent:
 		return c.askConsent(ctx, name, r, &v)
 	case outcomeNextRound:
 		return c.nextRound(ctx, name, r, &v)
-	default:
-		return c.result(ctx, name, r, &v)
+	case outcomeTake:
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(context.WithoutCancel(ctx), finishTime)
+		defer cancel()
+		if r = c.complete(ctx, name, r, &v); v.withheld {
+			return c.nextRound(ctx, name, r, &v)
+		}
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), finishTime)
-	defer cancel()
-	r = c.complete(ctx, name, r, &v)
-	if v.withheld {
-		return c.nextRound(ctx, name, r, &v)
-	}
-	out := c.result(ctx, name, r, &v)
-	if v.outcome == OutcomeDone && r.ConfirmURL == "" {
-		out.Account = r.refOr(v.duplicate)
-	}
-	return out
-}
-
-// result is [verdict.result] with what the account or a held grant adds.
-func (c *Connect) result(ctx context.Context, name string, r *record, v *verdict) Result {
-	if !v.trusted {
-		return v.result(r)
-	}
-	var offered *model.Profile
-	if v.outcome == OutcomeDone && r.offeredChoice(&v.flow) {
-		offered = c.followChoice(ctx, name, r, v)
-	}
-	out := v.result(r)
-	out.Who = c.who(ctx, r, v.ending)
-	if offered != nil {
-		c.offer(ctx, r, offered, &out)
-	}
-	out.SignedInAs = c.openRefused(ctx, name, r, v.signedInAs)
-	if _, _, failed := v.providerError(); failed && r.Approval != nil && r.Approval.Flow == v.flow.Number {
-		out.Approval = c.approvalOf(name, r)
-	}
-	return out
+	return c.result(ctx, name, r, v.caller())
 }
 
 // outcomeTake means that the answer is good so far, and that its state is used up.
@@ -220,9 +152,8 @@ type verdict struct {
 	misdirected bool
 	closed      error // the result of [Connect.checkNotEnded]
 
-	ending
+	ending                 // zero: the answer changes nothing
 	providerMessage string // why the provider refused the code, in its own words
-	trusted         bool   // the request comes from the flow's own browser
 	flow            flow
 }
 
@@ -232,28 +163,27 @@ func (v *verdict) judge(r *record) (write bool, events []model.Event, err error)
 	if f != nil && f.Judge == v.id {
 		return false, nil, nil // an earlier write succeeded after all
 	}
-	v.ending, v.trusted = ending{outcome: OutcomeUnknown}, false
+	v.ending = ending{}
 	if f == nil {
+		v.outcome = OutcomeUnknown
 		return false, nil, nil
 	}
-	if !isSecret(v.browser) || !matches(f.Browser, "browser", v.browser) {
-		v.outcome = OutcomeBrowser
-		if f.ReportedBrowser {
+	if !f.belongsTo(v.browser) {
+		if f.ReportedBrowser || !r.UsedAt.IsZero() {
 			return false, nil, nil
 		}
 		f.ReportedBrowser = true
 		return true, []model.Event{r.event(model.EventLinkFailed, string(OutcomeBrowser))}, nil
 	}
-	v.trusted = true
 	defer func() { v.flow = *f }()
-	if v.decidedBefore(r, f) {
+	if !r.takesAnswer(f, v.now) {
 		return false, nil, nil
 	}
 	v.outcome, v.reason = v.outcomeOf(f)
 	if v.outcome == outcomeConsent {
 		return false, nil, nil // another flow goes on
 	}
-	f.Judge = v.id
+	f.Judge, f.Answer = v.id, v.fingerprint()
 	if v.outcome == outcomeTake {
 		f.Step, f.TakenAt = stepTaken, v.now
 		return true, nil, nil
@@ -278,38 +208,19 @@ func (v *verdict) eventReason() string {
 	return string(v.outcome)
 }
 
-// decidedBefore reports whether the outcome does not depend on this answer, because the
-// flow has finished or is being finished. It sets the outcome then.
-func (v *verdict) decidedBefore(r *record, f *flow) bool {
-	switch f.Step {
-	case stepDone:
-		v.ending = ending{outcome: OutcomeDone, duplicate: f.Duplicate, missing: f.Missing}
-		return true
-	case stepDenied, stepFailed:
-		v.outcome = OutcomeRepeated
-		installedSince := f.Ended == OutcomeNotInstalled && v.installed() != OutcomeNotInstalled
-		hasResult := f.Ended != "" && f.Ended != outcomeNextRound
-		if hasResult && v.params.Has("error") == f.Ended.saidByProvider() && !installedSince {
-			v.ending = ending{outcome: f.Ended, reason: f.Reason, duplicate: f.Duplicate, signedInAs: f.SignedInAs, hasInvalidated: f.HasInvalidated}
-		}
-		return true
-	case stepTaken:
-		if v.now.Sub(f.TakenAt) < lease {
-			v.outcome = OutcomePending
-			return true
-		}
-	}
-	if !r.UsedAt.IsZero() && !f.Completes {
-		v.outcome = OutcomeUsed
-		return true
-	}
-	for i := range r.Flows {
-		if other := &r.Flows[i]; other != f && other.Step == stepTaken && v.now.Sub(other.TakenAt) < lease {
-			v.outcome = OutcomePending
-			return true
-		}
-	}
-	return false
+// takesAnswer reports whether an answer can still finish a flow.
+func (r *record) takesAnswer(f *flow, now time.Time) bool {
+	isOpen := f.Step == stepStarted || f.Step == stepTaken
+	return isOpen && (r.UsedAt.IsZero() || f.Completes) && !r.isExchanging(now)
+}
+
+// isExchanging reports whether a node is exchanging the code of one of the link's flows.
+func (r *record) isExchanging(now time.Time) bool {
+	return slices.ContainsFunc(r.Flows, func(f flow) bool { return f.isExchanging(now) })
+}
+
+func (f *flow) isExchanging(now time.Time) bool {
+	return f.Step == stepTaken && now.Sub(f.TakenAt) < lease
 }
 
 // outcomeOf returns the outcome that the provider's answer leads to.
@@ -405,49 +316,15 @@ func clean(code string) string {
 	return code
 }
 
-// result returns what the person sees. Only the flow's own browser gets a return URL.
-func (v *verdict) result(r *record) Result {
-	out := Result{Outcome: v.outcome, Reason: v.reason, Cause: v.cause}
-	if !v.trusted {
-		return out
+// fingerprint tells a reload from a second answer, which comes if the person goes back to the provider's page. It is
+// nil if the callback has nothing but the state.
+func (v *verdict) fingerprint() []byte {
+	if len(v.params) == 1 {
+		return nil
 	}
-	out.Product, out.Provider, out.Branding = v.integration.DisplayName, v.integration.ProviderName, v.integration.Branding
-	out.HasInvalidated = v.hasInvalidated
-	out.KeepsFirstScopes = v.integration.Entry.KeepsFirstScopes
-	out.Logo = ProviderLogo(v.integration.Integration)
-	out.Missing, out.Installed = v.integration.describeScopes(v.missing), v.integration.installs()
-	if v.outcome == OutcomePending || v.outcome == OutcomeTryAgain {
-		return out // the flow can still succeed
-	}
-	if v.outcome == OutcomeChoose || v.mayStartAgain(r) {
-		out.Again, out.PlainOrigins = v.params.Get("state"), plainOrigins(&v.integration.Entry, r)
-	}
-	if v.outcome == OutcomeChoose {
-		return out
-	}
-	status := v.outcome.status()
-	reason := v.eventReason()
-	if v.outcome == OutcomeDone {
-		reason = ""
-	}
-	out.ReturnURL = back(r.ReturnURL, r.refOr(v.duplicate), status, reason)
-	if v.outcome == OutcomeDone && r.ConfirmURL != "" {
-		_, name, _ := splitState(v.params.Get("state"))
-		out.ReturnURL = r.toConfirmation(name, v.confirmation())
-	}
-	return out
+	return hashOf("answer", v.params.Encode())
 }
 
-// confirmation returns the secret in the code for the application. Only the flow's own browser can know it.
-func (v *verdict) confirmation() string { return confirmationOf(v.secret + "\x00" + v.browser) }
-
-// mayStartAgain reports whether the person can start again. r may be the record from before the outcome
-// was stored.
-func (v *verdict) mayStartAgain(r *record) bool {
-	f := v.flow
-	f.Step, f.Missing = stepFailed, v.missing
-	if v.outcome == OutcomeDone {
-		f.Step = stepDone
-	}
-	return v.outcome != OutcomeChanged && v.outcome != OutcomeEnded && r.mayStartAgain(&f, v.now)
+func (v *verdict) caller() caller {
+	return caller{browser: v.browser, secret: v.secret, answer: v.fingerprint(), finished: v.ending}
 }

@@ -12,7 +12,7 @@ const maxDescription = 300
 
 // errorDescription returns the provider's explanation of the error in a callback, as one line of bounded length.
 func (v *verdict) errorDescription() string {
-	if !v.trusted || !v.outcome.saidByProvider() {
+	if !v.outcome.saidByProvider() {
 		return ""
 	}
 	words := strings.FieldsFunc(v.params.Get("error_description"), func(r rune) bool { return !unicode.IsPrint(r) || r == ' ' })

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"net/url"
 	"slices"
 	"time"
@@ -93,38 +92,17 @@ func (r *record) offeredChoice(f *flow) bool {
 	return r.Held != nil && r.Held.Choices > 0 && bytes.Equal(r.Held.Flow, f.State)
 }
 
-// followChoice replaces the outcome of a flow that has offered a choice by what has become of its grant. It returns
-// the grant's profile if the person still has to choose.
-func (c *Connect) followChoice(ctx context.Context, name string, r *record, v *verdict) *model.Profile {
-	switch h := r.Held; {
-	case h.Step == stepChoosing && !v.now.Before(h.Until), h.Reason == reasonNotChosen:
-		v.outcome = OutcomeLate
-	case h.Step == stepChoosing:
-		in, err := c.openHeld(ctx, name, r)
-		if err != nil {
-			v.cause = fmt.Errorf("the organisations of the held grant could not be read: %w", err)
-			v.outcome = OutcomeTryAgain
-			return nil
-		}
-		v.outcome = OutcomeChoose
-		return in.Profile
-	case r.ConfirmURL != "" && h.Choice > 0: // The application reports the rest.
-	case h.Step == stepTaken:
-		v.outcome = OutcomePending
-	case h.Step == stepFailed:
-		v.outcome = Outcome(h.Reason)
-	default:
-		v.duplicate, v.missing = r.Duplicate, h.Missing
-	}
-	return nil
-}
-
 // offer adds the choices to a result, and the account's organisations if every choice replaces them.
-func (c *Connect) offer(ctx context.Context, r *record, offered *model.Profile, out *Result) {
+func (c *Connect) offer(ctx context.Context, name string, r *record, out *Result) error {
+	in, err := c.openHeld(ctx, name, r)
+	if err != nil {
+		return err
+	}
+	offered := in.Profile
 	out.Choices, out.AllowsSeveral = choicesOf(offered), offered.AllowsSeveral
 	out.ChoseNothing = r.Held.ChoseNothing
 	if !r.Reconnects {
-		return
+		return nil
 	}
 	had := c.readProfile(ctx, r, r.ref())
 	for i, o := range offered.Organisations {
@@ -134,10 +112,11 @@ func (c *Connect) offer(ctx context.Context, r *record, offered *model.Profile, 
 	if out.ReplacesOrganisation && !r.OmitHint {
 		out.Who = whoOf(had)
 	}
+	return nil
 }
 
-// Choose records that the person has chosen the organisations with some numbers, counted from 1. state is that in
-// [Result.Again], and browser the mark of the browser that has consented. The first choice counts. The result leads
+// Choose records that the person has chosen the organisations with some numbers, counted from 1. state is
+// [Result.ChoiceState], and browser the mark of the browser that has consented. The first choice counts. The result leads
 // back to the callback, which shows the outcome, or the choices again after a wrong number. [ErrNoLink]: this browser was
 // offered no choice.
 func (c *Connect) Choose(ctx context.Context, state, browser string, numbers ...int) (Result, error) {
@@ -154,7 +133,7 @@ func (c *Connect) Choose(ctx context.Context, state, browser string, numbers ...
 	defer cancel()
 	r, err := c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
 		f := r.find(secret)
-		if f == nil || !matches(f.Browser, "browser", browser) || f.Step == stepStarted {
+		if f == nil || !f.belongsTo(browser) || f.Step == stepStarted {
 			return false, nil, ErrNoLink
 		}
 		return r.offeredChoice(f) && r.choose(numbers, time.Now().UTC()), nil, nil
@@ -197,6 +176,40 @@ func (r *record) choose(numbers []int, now time.Time) bool {
 		r.holdUntil(now.Add(ConfirmTTL))
 	}
 	return true
+}
+
+// withdrawChoice discards a grant whose person wants none of its organisations, and returns the link, which is usable
+// again. It returns [ErrUsed] if the person has chosen meanwhile.
+func (c *Connect) withdrawChoice(ctx context.Context, name string, offered *record) (*record, error) {
+	isWithdrawn := func(r *record) bool {
+		return r.Held != nil && bytes.Equal(r.Held.Code, offered.Held.Code) && r.Held.Reason == reasonNotChosen
+	}
+	r, err := c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
+		if !r.holdsGrantOf(offered) || r.Held.Step != stepChoosing {
+			return false, nil, nil
+		}
+		return true, r.drop(reasonNotChosen), nil
+	})
+	if err == nil && isWithdrawn(r) && r.holdsGrant() {
+		var admitted intake.Result
+		if admitted, err = c.admitDropped(ctx, name, r); err == nil {
+			err = c.intake.AbandonUnsettled(ctx, c.describeHeld(ctx, name, r), admitted)
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	r, err = c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
+		if !isWithdrawn(r) {
+			return false, nil, nil
+		}
+		r.reopen(ending{outcome: OutcomeRepeated, reason: reasonNotChosen}) // The drop has had the event.
+		return true, nil, nil
+	})
+	if err == nil && r.Held != nil {
+		err = ErrUsed
+	}
+	return r, err
 }
 
 // reopen makes a link usable again whose chosen organisation no account has taken. The flow finishes as it would have

@@ -147,10 +147,11 @@ func whoInFull(p *model.Profile) Who {
 // [Connect.Start]. A form that is sent twice has the same result.
 func (c *Connect) ClaimInstall(ctx context.Context, link, cookie, browser string) (Started, error) {
 	name := recordOf(link)
-	secret := encoding.EncodeToString(hashOf("claim state", link+"\x00"+cookie))
+	seed := encoding.EncodeToString(hashOf("claim seed", link+"\x00"+cookie))
 	if !isSecret(browser) {
 		browser = encoding.EncodeToString(hashOf("claim browser", cookie))
 	}
+	secret := stateOf(browser, seed)
 	toCallback := Started{URL: c.public + "/callback?" + url.Values{"state": {joinState(secret, name)}}.Encode(), Browser: model.NewSecret(browser)}
 	if r, _, err := c.load(name); err == nil && r.find(secret) != nil {
 		return toCallback, nil
@@ -166,7 +167,7 @@ func (c *Connect) ClaimInstall(ctx context.Context, link, cookie, browser string
 		c.nameAsProvider(ctx, &grant.Import)
 	}
 	now := time.Now().UTC()
-	done := flow{State: hashOf("state", secret), Browser: hashOf("browser", browser), StartedAt: now, ExpiresAt: now, Step: stepDone}
+	done := flow{State: hashOf("state", secret), Browser: hashOf("browser", browser), Seed: seed, StartedAt: now, ExpiresAt: now, Step: stepDone}
 	plan, err := c.intake.PlanClaim(ctx, grant, c.request(name, r))
 	switch {
 	case errors.Is(err, intake.ErrConnectedElsewhere):
@@ -179,7 +180,7 @@ func (c *Connect) ClaimInstall(ctx context.Context, link, cookie, browser string
 		grant.Credential, grant.Profile = model.OAuthGrant{}, &model.Profile{Holder: install.Grant.Profile.Holder}
 	}
 	grant.Loan = nil // installCopy has it.
-	err = c.hold(ctx, name, r, grant, confirmationOf(secret+"\x00"+browser), done.State, func(r *record) {
+	err = c.hold(ctx, name, r, grant, confirmationOf(secret, browser), done.State, func(r *record) {
 		r.Flows = append(r.Flows, done)
 		r.Held.Copy = &installCopy{Account: plan.Account.ID, ReceivedAt: install.ReceivedAt}
 	})

@@ -16,14 +16,14 @@ import (
 // the verdict. It returns the record as it is then.
 func (c *Connect) complete(ctx context.Context, name string, r *record, v *verdict) *record {
 	v.ending = c.exchange(ctx, name, r, v)
-	after, err := c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
+	finish := func(r *record) (bool, []model.Event, error) {
 		f := r.find(v.secret)
 		if f == nil {
 			return false, nil, nil
 		}
 		f.end(v.ending)
 		if v.outcome == OutcomeDone {
-			r.UsedAt, r.Duplicate = time.Now().UTC(), v.duplicate
+			r.markUsed(v.ending)
 			if v.duplicate != "" { // A further flow asks for what the duplicate has lost.
 				r.Scopes = intake.Union(r.Scopes, v.missing)
 			}
@@ -36,20 +36,35 @@ func (c *Connect) complete(ctx context.Context, name string, r *record, v *verdi
 		event.ProviderMessage = v.providerMessage
 		c.offerApproval(name, r, v, &event)
 		return true, []model.Event{event}, nil
-	})
+	}
+	return c.recordEnding(ctx, name, r, &v.ending, finish)
+}
+
+// recordEnding stores how an attempt has finished, and returns the record for its page. If the write fails, the account
+// still has the result, and the link stays usable until it expires.
+func (c *Connect) recordEnding(ctx context.Context, name string, r *record, end *ending, fn func(*record) (bool, []model.Event, error)) *record {
+	after, err := c.change(ctx, name, fn)
 	if err == nil {
 		return after
 	}
-	// The account has the result; the link stays usable until it expires.
-	c.log.Error("outcome of a link could not be stored", "account", r.ref().String(), "outcome", string(v.outcome), "err", err)
-	if v.outcome != OutcomeDone {
+	c.log.Error("outcome of a link could not be stored", "account", r.ref().String(), "outcome", string(end.outcome), "err", err)
+	if end.outcome != OutcomeDone {
 		return r
 	}
-	if after, _, err = c.load(name); err != nil { // It is not known whether the grant waits for a choice.
-		v.outcome, v.cause = OutcomeTryAgain, err
+	if after, _, err = c.load(name); err != nil { // It is not known whether the link holds the grant.
+		*end = ending{outcome: OutcomeTryAgain, cause: err}
 		return r
 	}
+	_, _, _ = fn(after) // A success has neither events nor an error.
 	return after
+}
+
+// markUsed records an attempt that has connected the account, or whose grant the link holds.
+func (r *record) markUsed(end ending) {
+	r.UsedAt = time.Now().UTC()
+	if r.Held == nil {
+		r.Duplicate, r.StoredAt = end.duplicate, end.storedAt
+	}
 }
 
 // exchange exchanges the code and stores the account.
@@ -111,7 +126,7 @@ func (c *Connect) exchange(ctx context.Context, name string, r *record, v *verdi
 		installation(&grant.Import)
 		c.nameAsProvider(ctx, &grant.Import)
 	}
-	return c.endRound(ctx, r, v, &grant.Import, func() ending { return c.admit(ctx, name, r, grant, v.confirmation(), v.flow.State) })
+	return c.endRound(ctx, r, v, &grant.Import, func() ending { return c.admit(ctx, name, r, grant, confirmationOf(v.secret, v.browser), v.flow.State) })
 }
 
 // noteFailedExchange has the accounts checked whose tokens an exchange may have invalidated although it has failed.

@@ -1,7 +1,6 @@
 package connect
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -23,8 +22,8 @@ var (
 // Reasons why a held grant is dropped, besides [OutcomeOtherIdentity], [OutcomeEnded] and [OutcomeNotStored]. They
 // are those of the event link:failed.
 const (
-	reasonWrongUser    = "wrong_user"
-	reasonNotConfirmed = "not_confirmed"
+	reasonWrongUser    = string(OutcomeWrongUser)
+	reasonNotConfirmed = string(OutcomeNotConfirmed)
 )
 
 // Confirmation says who is signed in to the application in the browser that has brought a code.
@@ -200,13 +199,11 @@ func (c *Connect) storeHeld(ctx context.Context, name string, r *record) (model.
 			return model.AccountView{}, err
 		}
 	}
-	code := r.Held.Code
-	_, failed := c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
-		isSameGrant := r.holdsGrant() && bytes.Equal(r.Held.Code, code)
-		if !isSameGrant || err != nil && r.Held.Step != stepTaken {
+	_, failed := c.change(ctx, name, func(now *record) (bool, []model.Event, error) {
+		if !now.holdsGrantOf(r) || err != nil && now.Held.Step != stepTaken {
 			return false, nil, nil
 		}
-		return true, r.endHeld(end, admitted.IsUnsettled), nil
+		return true, now.endHeld(end, admitted.IsUnsettled), nil
 	})
 	c.logUnsettled(r, failed)
 	if end.outcome == OutcomeUnidentified || end.outcome == OutcomeEnded {
@@ -227,7 +224,7 @@ func (r *record) endHeld(end ending, keepsGrant bool) (events []model.Event) {
 		return r.reopen(end)
 	case end.outcome == OutcomeDone: // The account's own event reports it.
 		r.Held.Step, r.Held.Reason = stepDone, ""
-		r.Held.Missing = end.missing
+		r.Held.Missing, r.StoredAt = end.missing, end.storedAt
 	default:
 		r.Held.SignedInAs = end.signedInAs
 		events = r.drop(cmp.Or(end.reason, string(end.outcome)))
@@ -289,18 +286,21 @@ func (c *Connect) discard(ctx context.Context, name string, r *record) error {
 	if !r.holdsGrant() {
 		return nil
 	}
-	if isSettled, err := c.admitDropped(ctx, name, r); !isSettled {
+	if admitted, err := c.admitDropped(ctx, name, r); err != nil || admitted.IsUnsettled {
 		return err
 	}
-	_, err := c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
-		r.release()
+	_, err := c.change(ctx, name, func(now *record) (bool, []model.Event, error) {
+		if !now.holdsGrantOf(r) {
+			return false, nil, nil
+		}
+		now.release()
 		return true, nil, nil
 	})
 	return err
 }
 
 // admitDropped admits a grant that its link will not store. It may still repair an account.
-func (c *Connect) admitDropped(ctx context.Context, name string, r *record) (isSettled bool, err error) {
+func (c *Connect) admitDropped(ctx context.Context, name string, r *record) (intake.Result, error) {
 	request := c.request(name, r)
 	switch ended := request.CheckOpen(); {
 	case errors.Is(ended, ErrEnded):
@@ -314,7 +314,7 @@ func (c *Connect) admitDropped(ctx context.Context, name string, r *record) (isS
 	}
 	admitted, err := c.admitHeld(ctx, name, r, request)
 	if !errors.Is(err, request.Refusal) {
-		return false, err
+		return intake.Result{IsUnsettled: true}, err
 	}
-	return !admitted.IsUnsettled, nil
+	return admitted, nil
 }

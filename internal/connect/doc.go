@@ -23,7 +23,8 @@
 //
 // Where to look: create.go makes a link, start.go shows it and sends the person to the
 // provider, callback.go judges the answer, complete.go exchanges the code, and admit.go
-// hands the grant to package intake. record.go has the stored form of a link, room.go limits how many there are,
+// hands the grant to package intake. standing.go chooses the page from the link's present state, result.go fills it
+// in, and again.go lets the person start again. record.go has the stored form of a link, room.go limits how many there are,
 // sweep.go removes old ones. enter.go takes values that people enter, address.go reads the hosts among
 // them, and login.go has the provider judge them. install.go is for apps that customers install.
 // rounds.go sends a person back for the consent page if a refresh token was withheld.

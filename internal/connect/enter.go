@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"maps"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -17,6 +18,7 @@ import (
 	"github.com/grantd/grantd/internal/providers/catalog/inputs"
 	"github.com/grantd/grantd/internal/providers/catalog/normalize"
 	"github.com/grantd/grantd/internal/providers/catalog/pasted"
+	verdicts "github.com/grantd/grantd/internal/providers/verdict"
 )
 
 // Some accounts are connected with values such as API keys, which a person enters on the link's
@@ -29,8 +31,15 @@ var (
 	ErrTooMany = errors.New("too many wrong values were entered")
 )
 
-// maxWrong is how many wrong values can be entered through one link, so that nobody tries keys out.
-const maxWrong = 20
+const (
+	// maxWrong is how many wrong values can be entered through one link, so that nobody tries keys out.
+	maxWrong = 20
+	// maxUnjudged bounds the requests and events of a link whose provider is down. No person gets that far.
+	maxUnjudged = 200
+)
+
+// isExhausted reports whether the link takes no more values.
+func (r *record) isExhausted() bool { return r.Wrong >= maxWrong || r.Unjudged >= maxUnjudged }
 
 // Input is a value that a person has to enter.
 type Input struct {
@@ -45,10 +54,24 @@ type Input struct {
 
 // Form is what a person has entered.
 type Form struct {
-	// Attempt is that of the [View]. A form that is sent twice connects one account, and both
-	// answers say so.
-	Attempt string
-	Values  map[string]string // by the names of the inputs
+	// Attempt is that of the [View], and Browser is as for [Connect.Start]. Either tells that a form was sent twice.
+	Attempt, Browser string
+	Values           map[string]string // by the names of the inputs
+}
+
+// caller returns the form's browser. One without a mark gets it from the form, because a browser discards the answer
+// to the first tap of two, with its cookie.
+func (f Form) caller() caller {
+	v := caller{browser: f.Browser}
+	if !isSecret(v.browser) {
+		v.browser = newSecret()
+		if isSecret(f.Attempt) {
+			v.browser = encoding.EncodeToString(hashOf("form browser", f.Attempt))
+		}
+	}
+	values, _ := json.Marshal(f.Values) // Texts always encode.
+	v.answer = hashOf("values", v.browser+string(values))
+	return v
 }
 
 // Refusal says why entered values connect no account.
@@ -144,7 +167,7 @@ func (in linkIntegration) inputs(r *record, has model.AccountView) (all []Input)
 }
 
 // Enter connects the account of a link with values that a person has entered. Errors are those of
-// [Connect.Look], *[Refusal] and [ErrTooMany].
+// [Connect.Look] except [ErrUsed], and *[Refusal].
 func (c *Connect) Enter(ctx context.Context, link string, f Form) (Result, error) {
 	name := recordOf(link)
 	leave, err := c.entering.enter(ctx, name)
@@ -152,25 +175,30 @@ func (c *Connect) Enter(ctx context.Context, link string, f Form) (Result, error
 		return Result{}, err
 	}
 	defer leave()
-	if r, _, err := c.load(name); err == nil && isSecret(f.Attempt) && matches(r.Entered, "attempt", f.Attempt) {
-		in, _ := c.integration(r.Integration)
-		return c.entryResult(ctx, name, r, in, f, ending{outcome: OutcomeDone, duplicate: r.Duplicate}), nil
-	}
-	if !isSecret(f.Attempt) {
-		f.Attempt = newSecret() // the code of a held grant is derived from it
-	}
+	v := f.caller()
+	v.linkSecret = link
 	r, in, err := c.open(ctx, link)
-	switch {
-	case err != nil:
-		return Result{}, err
-	case r.Wrong >= maxWrong:
-		return Result{}, ErrTooMany
+	if err == nil {
+		r, err = c.takeValues(ctx, name, r, in, f, &v)
 	}
+	if err != nil && !errors.Is(err, ErrUsed) {
+		return Result{}, err
+	}
+	out := c.result(ctx, name, r, v)
+	if out.Outcome == OutcomeDone {
+		out.Browser = model.NewSecret(v.browser)
+	}
+	return out, nil
+}
+
+// takeValues has the provider judge a form, and gives the account the values if they work. It sets how the attempt has
+// finished, and returns the record as it is then.
+func (c *Connect) takeValues(ctx context.Context, name string, r *record, in linkIntegration, f Form, v *caller) (*record, error) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), finishTime)
 	defer cancel()
 	readings, err := c.entered(ctx, r, in, f)
 	if err != nil {
-		return Result{}, err
+		return nil, err
 	}
 	what, missing, err := c.firstThatWorks(ctx, name, in, readings, r.Scopes)
 	if err != nil {
@@ -182,53 +210,31 @@ func (c *Connect) Enter(ctx context.Context, link string, f Form) (Result, error
 				refusal = &Refusal{Code: RefusalHTTPS, Names: names, Cause: err}
 			}
 		}
-		return Result{}, refusal
+		return nil, refusal
 	}
 	if len(missing) > 0 {
-		c.noteRefusal(ctx, name, r, model.CodeValuesLimited, "")
-		return Result{}, &Refusal{Code: model.CodeValuesLimited, Missing: in.describeScopes(missing)}
+		c.countRefusal(ctx, name, r.event(model.EventLinkFailed, model.CodeValuesLimited), ending{})
+		return nil, &Refusal{Code: model.CodeValuesLimited, Missing: in.describeScopes(missing)}
 	}
 	c.nameAsProvider(ctx, &what)
-	end := c.admit(ctx, name, r, intake.Grant{Import: what, SentAt: time.Now(), ReceivedAt: time.Now()}, confirmationOf(f.Attempt), nil)
-	if end.outcome != OutcomeDone {
-		return c.notAccepted(ctx, name, r, in, end), nil
-	}
-	_, err = c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
-		r.UsedAt, r.Entered = time.Now().UTC(), hashOf("attempt", f.Attempt)
-		if r.Held == nil {
-			r.Duplicate = end.duplicate
-		}
-		return true, nil, nil // the account's own event reports it
-	})
-	if err != nil { // the account has the values; the link stays usable until it expires
-		c.log.Error("outcome of a link could not be stored", "account", r.ref().String(), "err", err)
-	}
-	return c.entryResult(ctx, name, r, in, f, end), nil
-}
-
-// notAccepted is the result if the account has not taken values that work. The link stays usable.
-func (c *Connect) notAccepted(ctx context.Context, name string, r *record, in linkIntegration, end ending) Result {
-	result := Result{Outcome: end.outcome, Cause: end.cause, Entered: true, Product: in.DisplayName, Provider: in.ProviderName, Branding: in.Branding, Logo: ProviderLogo(in.Integration)}
-	result.Who = c.who(ctx, r, end)
-	if slices.Contains([]Outcome{OutcomeOtherIdentity, OutcomeDuplicate, OutcomeChanged, OutcomeEnded}, end.outcome) {
+	grant := intake.Grant{Import: what, SentAt: time.Now(), ReceivedAt: time.Now()}
+	v.finished = c.admit(ctx, name, r, grant, confirmationOf(name, v.browser), nil)
+	switch end := v.finished; end.outcome {
+	case OutcomeDone:
+		return c.recordEnding(ctx, name, r, &v.finished, func(r *record) (bool, []model.Event, error) {
+			r.markUsed(end)
+			r.Entered, r.EnteredValues = hashOf("browser", v.browser), v.answer
+			return true, nil, nil // the account's own event reports it
+		}), nil
+	case OutcomeUsed: // Another node has taken a form meanwhile.
+		r, _, err = c.load(name)
+		return r, err
+	case OutcomeOtherIdentity, OutcomeDuplicate, OutcomeChanged, OutcomeEnded:
 		c.countRefusal(ctx, name, r.event(model.EventLinkFailed, string(end.outcome)), end)
-		result.ReturnURL = back(r.ReturnURL, r.refOr(end.duplicate), end.outcome.status(), string(end.outcome))
-	} else {
+	default:
 		c.noteWithoutEvent(ctx, name, cmp.Or(end.reason, string(end.outcome)))
 	}
-	return result
-}
-
-// entryResult is the result of a link that has connected an account with entered values, or holds them.
-func (c *Connect) entryResult(ctx context.Context, name string, r *record, in linkIntegration, f Form, end ending) Result {
-	result := Result{Outcome: OutcomeDone, Product: in.DisplayName, Provider: in.ProviderName, Branding: in.Branding, Logo: ProviderLogo(in.Integration)}
-	if r.ConfirmURL != "" {
-		result.ReturnURL = r.toConfirmation(name, confirmationOf(f.Attempt))
-		return result
-	}
-	result.Account, result.Who = r.refOr(end.duplicate), c.who(ctx, r, end)
-	result.ReturnURL = back(r.ReturnURL, result.Account, OutcomeDone.status(), "")
-	return result
+	return r, nil
 }
 
 // entered returns the accounts that a form can mean, the most likely one first, or a *[Refusal].
@@ -365,39 +371,46 @@ func wrongInputs(in linkIntegration, err error) []string {
 	return []string{name}
 }
 
+// reasonNotVerified is the reason of the event if nothing more is known than that the provider has not judged the values.
+const reasonNotVerified = "not_verified"
+
 // refused notes that a provider's API did not accept the values, and says why.
 func (c *Connect) refused(ctx context.Context, name string, r *record, in linkIntegration, why error) *Refusal {
-	code, reason, message := RefusalAway, "not_verified", ""
-	if f, ok := errors.AsType[*model.Failure](why); ok {
-		message = f.Message
-		reason = clean(f.Code)
-		if slices.Contains([]string{model.CodeValuesRefused, model.CodeValuesLimited, model.CodeNoSuchAccount, model.CodeExternalIDIgnored, model.CodeNoToken}, f.Code) {
-			code = f.Code
+	refusal := &Refusal{Code: RefusalAway, Cause: why}
+	event := r.event(model.EventLinkFailed, reasonNotVerified)
+	if f, ok := errors.AsType[*model.Failure](why); ok && !isWebPage(f) {
+		event.Reason, event.ProviderMessage = clean(f.Code), f.Message
+		switch {
+		case f.Code == model.CodeValuesRefused && in.Broken && inputs.Of(&in.Entry).SendsOperatorValue():
+			refusal.Code, event.Reason = RefusalMisconfigured, RefusalMisconfigured
+		case f.Code == model.CodeNoToken:
+			refusal.Code, refusal.ProviderMessage = f.Code, f.Message
+		case slices.Contains([]string{model.CodeValuesRefused, model.CodeValuesLimited, model.CodeNoSuchAccount, model.CodeExternalIDIgnored}, f.Code):
+			refusal = &Refusal{Code: f.Code, ProviderMessage: f.Message}
 		}
 	}
-	if code == model.CodeValuesRefused && in.Broken && inputs.Of(&in.Entry).SendsOperatorValue() {
-		code, reason = RefusalMisconfigured, RefusalMisconfigured
+	end := ending{}
+	if refusal.Code == RefusalAway {
+		end.outcome = OutcomeTryAgain
 	}
-	c.noteRefusal(ctx, name, r, reason, message)
-	switch code {
-	case RefusalAway, RefusalMisconfigured:
-		return &Refusal{Code: code, Cause: why}
-	case model.CodeNoToken:
-		return &Refusal{Code: code, ProviderMessage: message, Cause: why}
-	}
-	return &Refusal{Code: code, ProviderMessage: message}
+	c.countRefusal(ctx, name, event, end)
+	return refusal
 }
 
-// noteRefusal counts an attempt that has connected no account, and sends its event.
-func (c *Connect) noteRefusal(ctx context.Context, name string, r *record, reason, providerMessage string) {
-	event := r.event(model.EventLinkFailed, reason)
-	event.ProviderMessage = providerMessage
-	c.countRefusal(ctx, name, event, ending{})
+// isWebPage reports whether a firewall or a maintenance page has answered, which says nothing about the values.
+func isWebPage(f *model.Failure) bool {
+	isExplained := f.Status == http.StatusPaymentRequired || verdicts.CauseIn(f.Message) == verdicts.AddressNotAllowed
+	return f.Code == model.CodeValuesLimited && f.Class == model.Transient && !isExplained
 }
 
-// countRefusal stores what [Connect.noteRefusal] notes. end is zero if the page asks for the values again.
+// countRefusal counts an attempt that has connected no account, and sends its event. end is zero if the provider has
+// refused the values, and has [OutcomeTryAgain] if it has not judged them.
 func (c *Connect) countRefusal(ctx context.Context, name string, event model.Event, end ending) {
 	_, err := c.change(ctx, name, func(r *record) (bool, []model.Event, error) {
+		if end.outcome == OutcomeTryAgain {
+			r.Unjudged++
+			return true, []model.Event{event}, nil
+		}
 		r.Wrong++
 		if r.UsedAt.IsZero() {
 			r.Refused, r.Duplicate = end.outcome, end.duplicate

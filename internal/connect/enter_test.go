@@ -113,14 +113,14 @@ func TestEnteredValuesAreStoredAfterTheAPIHasAcceptedThem(t *testing.T) {
 		}
 
 		f.Values["api_key"], f.Values["app_key"] = "api_key: \"good\"\r\n", "app"
-		for range 2 { // the form may be sent twice
+		for _, connected := range []model.Ref{crm, {}} { // the form may be sent twice
 			got, err := r.Enter(t.Context(), link, f)
-			if err != nil || got.Outcome != OutcomeDone || got.Account != crm || got.ReturnURL != "https://app.example.com/done?account=acme%2Fcrm&status=success" {
+			if err != nil || got.Outcome != OutcomeDone || got.Account != connected || got.ReturnURL != "https://app.example.com/done?account=acme%2Fcrm&status=success" {
 				t.Errorf("%+v, %v", got, err)
 			}
 		}
-		if _, err := r.Enter(t.Context(), link, Form{Attempt: newSecret(), Values: f.Values}); !errors.Is(err, ErrUsed) {
-			t.Errorf("another form: %v", err)
+		if got, err := r.Enter(t.Context(), link, Form{Attempt: newSecret(), Values: f.Values}); err != nil || got.Outcome != OutcomeUsed || got.ReturnURL != "" {
+			t.Errorf("another browser: %+v, %v", got, err)
 		}
 		if len(r.accounts.got) != 1 {
 			t.Fatalf("%d imports", len(r.accounts.got))

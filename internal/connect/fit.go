@@ -20,7 +20,12 @@ func (c *Connect) accountChanged(ctx context.Context, r *record) bool {
 	ctx, cancel := context.WithTimeout(ctx, fitTimeout)
 	defer cancel()
 	a, err := c.accounts.Account(ctx, r.ref())
-	if err != nil || a.Replica {
+	return err == nil && !a.Replica && r.isRefusedBy(&a)
+}
+
+// isRefusedBy reports whether an account has another user or integration than the link. a may be nil.
+func (r *record) isRefusedBy(a *model.AccountView) bool {
+	if a == nil {
 		return false
 	}
 	fits := a.Integration == r.Integration || a.State == model.StateDisconnected || r.MoveFrom != "" && a.Integration == r.MoveFrom

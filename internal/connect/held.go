@@ -1,6 +1,7 @@
 package connect
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -83,15 +84,22 @@ type heldImport struct {
 
 func (r *record) holdsGrant() bool { return r.Held != nil && len(r.Held.Grant) > 0 }
 
+// holdsGrantOf reports whether the link still holds the grant that an earlier reading of it has. A link that is
+// reopened holds one grant after another.
+func (r *record) holdsGrantOf(earlier *record) bool {
+	return r.holdsGrant() && bytes.Equal(r.Held.Code, earlier.Held.Code)
+}
+
 // heldLabel returns the label of the sealed grant.
 func (r *record) heldLabel(name string) model.Label {
 	return model.Label{Tenant: r.Tenant, Account: name, Field: model.FieldHeldGrant}
 }
 
 // confirmationOf derives the secret of a code from what only the consenting browser knows. So a page that is
-// loaded twice gets the same code, although only its hash is stored.
-func confirmationOf(known string) string {
-	return encoding.EncodeToString(hashOf("confirmation", known))
+// loaded twice gets the same code, although only its hash is stored. attempt is the secret of a flow, or the name of
+// the link for entered values.
+func confirmationOf(attempt, browser string) string {
+	return encoding.EncodeToString(hashOf("confirmation", attempt+"\x00"+browser))
 }
 
 // toConfirmation returns the link's ConfirmURL with the code in its query. Like a state, the code also names the

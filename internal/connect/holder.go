@@ -20,6 +20,8 @@ type Who struct {
 	Person        string // such as a***@acme.example
 	Organisations []string
 	More          bool // the account has further organisations
+	// IsHolder is set for a refused person who is the account's holder, in another organisation.
+	IsHolder bool
 }
 
 // maxNamed is how many organisations a page names.
@@ -115,12 +117,13 @@ func (c *Connect) readProfile(ctx context.Context, r *record, ref model.Ref) mod
 }
 
 // who names the account that a result is about.
-func (c *Connect) who(ctx context.Context, r *record, end ending) Who {
-	namesAccount := end.outcome == OutcomeDone || end.duplicate != "" || end.outcome == OutcomeOtherIdentity && r.Reconnects
-	if !namesAccount || r.ReturnURL != "" || r.ConfirmURL != "" && end.outcome == OutcomeDone { // The person gets no page.
+func (c *Connect) who(ctx context.Context, r *record, s *standing) Who {
+	isConnected := s.outcome == OutcomeDone && !s.isUnconfirmed
+	isDuplicate := s.outcome == OutcomeDuplicate && s.duplicate != ""
+	if !isConnected && !isDuplicate && (s.outcome != OutcomeOtherIdentity || !r.Reconnects) {
 		return Who{}
 	}
-	return whoOf(c.shownProfile(ctx, r, r.refOr(end.duplicate)))
+	return whoOf(c.shownProfile(ctx, r, r.refOr(s.duplicate)))
 }
 
 // hint returns what the provider should preselect.
@@ -140,7 +143,7 @@ func (c *Connect) hint(ctx context.Context, r *record) (h model.Hint) {
 // signed in with the wrong account would come back with it again.
 func (r *record) opensChooser() bool {
 	return r.ChooseAccount || slices.ContainsFunc(r.Flows, func(f flow) bool {
-		return f.Ended == OutcomeOtherIdentity || f.Ended == OutcomeDuplicate
+		return f.Ended == OutcomeOtherIdentity || f.Ended == OutcomeDuplicate || f.Reason == reasonNotChosen
 	})
 }
 

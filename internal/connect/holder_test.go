@@ -74,7 +74,8 @@ func TestPagesMaskThePerson(t *testing.T) {
 		"{ [] false}":                  {Holder: model.Holder{ID: "1"}, Organisations: []model.Organisation{{ID: "1"}}},
 		"{ [a Ltd b Ltd c Ltd] true}":  *profileOf("", "a", "b", "c", "d"),
 	} {
-		if got := fmt.Sprint(whoOf(p)); got != want {
+		who := whoOf(p)
+		if got := fmt.Sprintf("{%s %v %v}", who.Person, who.Organisations, who.More); got != want {
 			t.Errorf("%s, want %s", got, want)
 		}
 	}

@@ -88,8 +88,7 @@ func (c *Connect) askConsent(ctx context.Context, name string, r *record, v *ver
 		}
 	}
 	v.cause = fmt.Errorf("the person who has installed the app could not be sent on: %w", err)
-	v.outcome = OutcomeTryAgain
-	return v.result(r)
+	return Result{Outcome: OutcomeTryAgain, Cause: v.cause}
 }
 
 // merge returns the variables of a flow with those that the callback returns.

@@ -54,8 +54,7 @@ func (r *record) mayConnect(now time.Time) bool {
 	}
 	return slices.ContainsFunc(r.Flows, func(f flow) bool {
 		atProvider := f.Step == stepStarted && now.Before(f.ExpiresAt) && (r.UsedAt.IsZero() || f.Completes)
-		returning := f.Step == stepTaken && now.Sub(f.TakenAt) < lease
-		return atProvider || returning || r.mayStartAgain(&f, now)
+		return atProvider || f.isExchanging(now) || r.mayStartAgain(&f, now)
 	})
 }
 

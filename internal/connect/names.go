@@ -14,7 +14,7 @@ import (
 
 // ProviderName returns the name that people see: the operator's, or else the product that the integration's id names,
 // or else the entry's. An MCP server is always called by its host, because it chooses its own name but not its host.
-// A server without a name is called by its host, too.
+// A server without a name is called by its host too, or by the integration's id if the customer chooses the host.
 func ProviderName(in *integration.Integration) string {
 	_, named := in.Overrides["name"]
 	switch {
@@ -23,7 +23,8 @@ func ProviderName(in *integration.Integration) string {
 	case named:
 		return in.Entry.Name
 	case in.Provider == catalog.Custom:
-		return hostOf(cmp.Or(in.Entry.AuthorizationURL, in.Entry.Issuer, in.Entry.APIBaseURL))
+		id, _ := model.SplitIntegration(in.ID)
+		return cmp.Or(hostOf(cmp.Or(in.Entry.AuthorizationURL, in.Entry.Issuer, in.Entry.APIBaseURL)), id)
 	case !in.Entry.ConnectBy.IsConsentOnly(): // The brackets say how accounts connect, for operators.
 		return cmp.Or(productOf(in), withoutBrackets(in.Entry.Name))
 	}

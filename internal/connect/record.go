@@ -3,6 +3,7 @@ package connect
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/internal/connect/intake"
@@ -14,7 +15,7 @@ import (
 // flows, so that one write judges a callback and uses up its state.
 const prefix = "link/"
 
-// maxFlows is how many flows of a link are kept. A further one replaces the oldest.
+// maxFlows is how many flows of a link are kept.
 const maxFlows = 8
 
 // record is a link in the store.
@@ -76,10 +77,15 @@ type record struct {
 	KeepUntil time.Time `json:"keep_until"`
 	// UsedAt is when the account was stored, or its grant held; zero: the link is still usable.
 	UsedAt time.Time `json:"used_at,omitzero"`
-	// Entered is the hash of the [Form.Attempt] that connected the account; empty: none did. Wrong
-	// counts the values that the provider's API did not accept.
-	Entered []byte `json:"entered,omitempty"`
-	Wrong   int    `json:"wrong,omitempty"`
+	// StoredAt is when the account has got the grant, by the account's own clock.
+	StoredAt time.Time `json:"stored_at,omitzero"`
+	// Entered is the hash of the browser whose values have used the link; empty: none have. EnteredValues is the
+	// fingerprint of those values.
+	Entered       []byte `json:"entered,omitempty"`
+	EnteredValues []byte `json:"entered_values,omitempty"`
+	// Wrong counts the values that were not accepted, and Unjudged those that met an outage.
+	Wrong    int `json:"wrong,omitempty"`
+	Unjudged int `json:"unjudged,omitempty"`
 	// Logins are the times of the newest logins with entered values, if the provider limits them.
 	// LoginUser is the [userOf] the newest one.
 	Logins    []time.Time `json:"logins,omitempty"`
@@ -120,6 +126,10 @@ const (
 type flow struct {
 	State   []byte `json:"state"`   // hash
 	Browser []byte `json:"browser"` // hash of the cookie
+	// Seed and the cookie together give the state, see [stateOf]. Answer is the fingerprint of the answer that the flow
+	// has taken. Release 1.4.0 stores neither.
+	Seed   string `json:"seed,omitempty"`
+	Answer []byte `json:"answer,omitempty"`
 	// Verifier belongs to the challenge that was sent. It is empty (and sealed) if none was
 	// sent: the integration's setting may have changed when the person returns.
 	Verifier    model.Sealed      `json:"verifier"`
@@ -172,6 +182,7 @@ type ending struct {
 	withheld   bool         // see [flow.Withheld]
 	signedInAs model.Sealed // see [flow.SignedInAs]
 	cause      error        // see [Result]
+	storedAt   time.Time    // see [record.StoredAt]
 	// hasInvalidated is as in [intake.Result].
 	hasInvalidated bool
 }
@@ -187,9 +198,32 @@ func (f *flow) end(e ending) {
 	}
 }
 
+// failure returns how a flow has failed.
+func (f *flow) failure() ending {
+	return ending{outcome: f.Ended, reason: f.Reason, duplicate: f.Duplicate, signedInAs: f.SignedInAs, hasInvalidated: f.HasInvalidated}
+}
+
+// belongsTo reports whether the flow has started in the browser with a mark.
+func (f *flow) belongsTo(browser string) bool {
+	return isSecret(browser) && matches(f.Browser, "browser", browser)
+}
+
 // label returns the label of the sealed PKCE verifier.
 func (f *flow) label(tenant, record string) model.Label {
 	return model.Label{Tenant: tenant, Account: record, Field: model.FieldVerifier, Generation: f.Number}
+}
+
+// addFlow adds a flow. Beyond maxFlows it drops the oldest, but not the one by which the link knows who has used it.
+func (r *record) addFlow(f flow) {
+	r.Flows = append(r.Flows, f)
+	if len(r.Flows) <= maxFlows {
+		return
+	}
+	oldest := 0
+	if !slices.ContainsFunc(r.Flows[1:], func(f flow) bool { return f.Step == stepDone }) && r.Flows[0].Step == stepDone {
+		oldest = 1
+	}
+	r.Flows = slices.Delete(r.Flows, oldest, oldest+1)
 }
 
 // find returns the flow of a state.

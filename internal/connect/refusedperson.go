@@ -17,6 +17,7 @@ type refusedPerson struct {
 	Person        string   `json:"person,omitempty"`
 	Organisations []string `json:"organisations,omitempty"`
 	More          bool     `json:"more,omitempty"`
+	IsHolder      bool     `json:"is_holder,omitempty"`
 }
 
 func (r *record) refusedLabel(name string) model.Label {
@@ -29,12 +30,20 @@ func (c *Connect) sealRefused(ctx context.Context, name string, r *record, p *mo
 	}
 	who := whoOf(*p)
 	who.Person = cmp.Or(p.Holder.Email, p.Holder.Name)
+	had := c.readProfile(ctx, r, r.connectedRef())
+	who.IsHolder = isSamePerson(had.Holder, p.Holder) && len(p.Organisations) > 0 && !had.SharesOrganisation(p)
 	plain, _ := json.Marshal(refusedPerson(who)) // Texts always encode.
 	sealed, err := c.sealer.Seal(ctx, r.refusedLabel(name), model.NewSecret(string(plain)))
 	if err != nil {
 		return nil
 	}
 	return sealed
+}
+
+// isSamePerson only chooses a message. It goes by the address too, because some providers give a person another id in
+// each organisation.
+func isSamePerson(a, b model.Holder) bool {
+	return a.ID != "" && a.ID == b.ID || a.Email != "" && strings.EqualFold(a.Email, b.Email)
 }
 
 func (c *Connect) openRefused(ctx context.Context, name string, r *record, sealed model.Sealed) Who {

@@ -101,7 +101,7 @@ func (c *Connect) nextRound(ctx context.Context, name string, r *record, v *verd
 	if v.outcome != OutcomeDone {
 		v.outcome = OutcomeNotStored
 	}
-	return c.result(ctx, name, r, v)
+	return c.result(ctx, name, r, v.caller())
 }
 
 // forgivesSecondRound finishes a second round that has brought an error, if the link can succeed without it. It reports

@@ -48,6 +48,11 @@ func splitState(state string) (secret, record string, ok bool) {
 	return secret, record, ok && isSecret(secret) && isSecret(record)
 }
 
+// stateOf derives the secret of a flow's state. So the flow's browser, and nobody else, can find it again from the link.
+func stateOf(browser, seed string) string {
+	return encoding.EncodeToString(hashOf("flow state", browser+"\x00"+seed))
+}
+
 // recordOf returns the name of a link's record.
 func recordOf(link string) string { return encoding.EncodeToString(hashOf("link", link)) }
 

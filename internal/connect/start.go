@@ -64,7 +64,7 @@ type Variable struct {
 }
 
 // Look returns what a link asks for. It does not use the link up. Errors: ErrNoLink,
-// ErrExpired, ErrUsed, ErrEnded, ErrAccountChanged, and model.ErrMisconfigured if the integration was deleted.
+// ErrExpired, ErrUsed, ErrEnded, ErrAccountChanged, ErrTooMany, and model.ErrMisconfigured if the integration was deleted.
 func (c *Connect) Look(ctx context.Context, link string) (View, error) {
 	r, in, err := c.open(ctx, link)
 	if err != nil {
@@ -117,8 +117,8 @@ func plainOrigins(p *catalog.Provider, r *record) (all []string) {
 	return all
 }
 
-// open reads a usable link and its integration. The first attempt to use an expired link
-// causes an event.
+// open reads a usable link and its integration, and returns both with [ErrUsed] too. The first attempt to use an expired
+// link causes an event.
 func (c *Connect) open(ctx context.Context, link string) (*record, linkIntegration, error) {
 	if !isSecret(link) {
 		return nil, linkIntegration{}, ErrNoLink
@@ -128,10 +128,11 @@ func (c *Connect) open(ctx context.Context, link string) (*record, linkIntegrati
 	if err != nil {
 		return nil, linkIntegration{}, err
 	}
+	in, exists := c.integration(r.Integration)
 	ended := c.checkNotEnded(r)
 	switch {
 	case !r.UsedAt.IsZero():
-		return nil, linkIntegration{}, ErrUsed
+		return r, in, ErrUsed
 	case ended != nil:
 		c.reportNotStarted(ctx, name, ended)
 		return nil, linkIntegration{}, ended
@@ -143,9 +144,9 @@ func (c *Connect) open(ctx context.Context, link string) (*record, linkIntegrati
 	case c.accountChanged(ctx, r):
 		c.reportNotStarted(ctx, name, ErrAccountChanged)
 		return nil, linkIntegration{}, ErrAccountChanged
-	}
-	in, ok := c.integration(r.Integration)
-	if !ok {
+	case r.isExhausted():
+		return nil, linkIntegration{}, ErrTooMany
+	case !exists:
 		c.noteWithoutEvent(ctx, name, "no_integration")
 		return nil, linkIntegration{}, &model.Unavailable{Err: model.ErrMisconfigured, Reason: "integration " + r.Integration + " does not exist"}
 	}
@@ -212,14 +213,14 @@ func (c *Connect) Start(ctx context.Context, link, browser string, variables map
 		return c.startAgain(ctx, name, secret, browser)
 	}
 	r, in, err := c.open(ctx, link)
+	if (err == nil || errors.Is(err, ErrUsed)) && in.entersValues() {
+		return Started{}, ErrEnter
+	}
 	if err != nil {
 		return Started{}, err
 	}
 	if r.Install != "" { // See [Connect.ClaimInstall].
 		return Started{}, ErrNoLink
-	}
-	if in.entersValues() {
-		return Started{}, ErrEnter
 	}
 	all, err := c.fill(r, in, variables)
 	if err != nil {
@@ -237,7 +238,8 @@ func (c *Connect) begin(ctx context.Context, name string, r *record, in linkInte
 		c.noteWithoutEvent(ctx, name, string(OutcomeRevoking))
 		return Started{}, err
 	}
-	secret, verifier := newSecret(), model.NewSecret(newSecret())
+	f.Seed = newSecret()
+	secret, verifier := stateOf(browser, f.Seed), model.NewSecret(newSecret())
 	if !in.UsesPKCE() {
 		verifier = model.Secret{}
 	}
@@ -281,10 +283,7 @@ func (c *Connect) begin(ctx context.Context, name string, r *record, in linkInte
 		if r.find(secret) != nil {
 			return false, nil, nil // an earlier write succeeded after all
 		}
-		r.Flows = append(r.Flows, f)
-		if len(r.Flows) > maxFlows {
-			r.Flows = r.Flows[1:]
-		}
+		r.addFlow(f)
 		if keep := f.ExpiresAt.Add(keepAfter); keep.After(r.KeepUntil) {
 			r.KeepUntil = keep
 		}

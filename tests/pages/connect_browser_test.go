@@ -196,7 +196,7 @@ func postsAnswers(issuer string) http.HandlerFunc {
 func (s connectSeen) check(t *testing.T, product string) {
 	t.Helper()
 	for page, want := range map[string]string{
-		"consent": "Acme <CRM> wants to use your", "done": "is connected", "back": "used already", "ended": "is connected", "returned": "back at the product",
+		"consent": "Acme <CRM> wants to use your", "done": "is connected", "back": "is connected", "ended": "is connected", "returned": "back at the product",
 		"denied": "Nothing was connected", "refused": "Please check what you entered", "variable": "is connected", "posted": "is connected",
 		"translated": "Auf Englisch: Application key", "wrongKeys": "not accepted by Monitors", "keys": "back at the product", "held": "send", "stolen": "in the browser in which you started", "expired": "This link does not work",
 	} {

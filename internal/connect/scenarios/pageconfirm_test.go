@@ -3,6 +3,7 @@ package scenarios
 import (
 	"encoding/json"
 	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"strings"
 	"sync/atomic"
@@ -182,11 +183,18 @@ func TestPopupNamesTheScopesThatAConfirmedAccountLacks(t *testing.T) {
 			var link wire.Link
 			made := p.Call("n1", session, "POST /v1/session/links", `{"integration":"app","confirms":true,"popup":true}`)
 			p.Must(json.Unmarshal(made.Body.Bytes(), &link))
-			to, err := url.Parse(p.Follow("n1", link.URL.Reveal()).Answer("code", consent).Want("n1", connect.OutcomeDone).ReturnURL)
+			visit := p.Follow("n1", link.URL.Reveal())
+			to, err := url.Parse(visit.Answer("code", consent).Want("n1", connect.OutcomeDone).ReturnURL)
 			p.Must(err)
 
 			_, result := p.confirm(session, to.Query().Get("grantd_code"))
-			page := p.Call("n1", "", "GET "+result.ReturnURL, "").Body.String()
+			if other := p.Call("n1", "", "GET "+result.ReturnURL, "").Body.String(); strings.Contains(other, "calendar") {
+				t.Errorf("another browser gets the page %s", other)
+			}
+			closing, answer := httptest.NewRequestWithContext(t.Context(), http.MethodGet, result.ReturnURL, nil), httptest.NewRecorder()
+			closing.Header.Set("Cookie", "grantd-connect="+visit.Cookie)
+			p.Handler("n1").ServeHTTP(answer, closing)
+			page := answer.Body.String()
 			namesScope := strings.Contains(page, "You did not allow everything") && strings.Contains(page, "calendar")
 			if result.Status != wire.LinkSuccess || namesScope != isPartial {
 				t.Errorf("%s: %+v, and the page %s", consent, result, page)

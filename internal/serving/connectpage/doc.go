@@ -5,7 +5,8 @@
 // and never shows a secret that was entered; it can be read in
 // the brand's colour, whatever that is; it is in the reader's language, if texts has it.
 //
-// Where to look: consent.go, enter.go and result.go choose the texts, texts has them in each language,
+// Where to look: consent.go, enter.go and result.go make the pages, messages.go has the message for each outcome,
+// texts has them in each language,
 // glossary translates the titles and help of the catalogue, page.go writes the page, autofill.go
 // deals with password managers, description.go describes providers in one line, and scopes.go
 // says what scopes allow.

@@ -30,7 +30,7 @@ func Enter(v connect.View, entered url.Values, refusal *connect.Refusal, accept 
 	p.Form = &Form{Plain: v.PlainOrigins, Button: t.text("enter", args...), Attempt: v.Attempt, HelpURL: v.InputsURL, HelpName: t.text("where", args...), InEnglish: t.text("in_english")}
 	p.Small = t.text("you_enter", args...)
 	if v.CancelURL != "" {
-		p.Cancel = &Link{URL: v.CancelURL, Text: t.text("cancel")}
+		p.Next = &Link{URL: v.CancelURL, Text: t.text("cancel")}
 	}
 	if v.InputsHelp != "" {
 		p.Text = append(p.Text, t.text("way", append(args, "way", t.help(v.InputsHelp))...))

@@ -85,8 +85,8 @@ func TestTheFormCanBeCancelledIfThereIsAWayBack(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if (p.Cancel != nil) != (to != "") || p.Cancel != nil && *p.Cancel != (Link{URL: to, Text: "Abbrechen"}) {
-			t.Errorf("with the URL %q, the link is %+v", to, p.Cancel)
+		if (p.Next != nil) != (to != "") || p.Next != nil && *p.Next != (Link{URL: to, Text: "Abbrechen"}) {
+			t.Errorf("with the URL %q, the link is %+v", to, p.Next)
 		}
 	}
 }

@@ -43,8 +43,10 @@ type Page struct {
 	// Reload is after how many seconds the browser loads the page again; 0: never.
 	Reload int
 	Form   *Form // nil: there is none
-	// Cancel leaves the form without connecting; nil: there is nowhere to go.
-	Cancel *Link
+	// Restart is a second form, which has only a button; nil: there is none.
+	Restart *Form
+	// Next leads back to the application or to the link's form; nil: there is nowhere to go.
+	Next *Link
 	// Forward offers an approval link; nil: there is none.
 	Forward *Forward
 	// OutOfFrame opens an address in a new window. Only a page that has it may be shown in a frame.
@@ -106,11 +108,20 @@ func (p Page) Below(basePath string) Page {
 	if strings.HasPrefix(p.Provider.Logo, "/") {
 		p.Provider.Logo = basePath + p.Provider.Logo
 	}
-	if p.Form != nil && p.Form.Action != "" {
-		p.Form = new(*p.Form)
-		p.Form.Action = basePath + p.Form.Action
+	if p.Next != nil && strings.HasPrefix(p.Next.URL, "/") {
+		p.Next = &Link{URL: basePath + p.Next.URL, Text: p.Next.Text}
 	}
+	p.Form, p.Restart = p.Form.below(basePath), p.Restart.below(basePath)
 	return p
+}
+
+func (f *Form) below(basePath string) *Form {
+	if f == nil || f.Action == "" {
+		return f
+	}
+	moved := *f
+	moved.Action = basePath + f.Action
+	return &moved
 }
 
 // Write answers with the page. Its policy lets a browser load only the logos. Forms lead here

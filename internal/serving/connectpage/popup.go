@@ -12,17 +12,20 @@ const closeScript = "window.close()"
 // PopupResult is [Result] for a popup. The page closes after a full success, and if its opener asks the person how to
 // go on. It then has no form, so that the question is asked once even if the browser keeps the window open.
 func PopupResult(r connect.Result, accept string) (Page, error) {
+	if !r.IsUnconfirmed {
+		r.ReturnURL = "" // The application is in the opener.
+	}
 	p, err := Result(r, accept)
 	if err != nil {
 		return p, err
 	}
 	if r.Outcome != connect.OutcomeDuplicate && r.Outcome != connect.OutcomeOtherIdentity {
-		p.Closes = p.Connected
+		p.Closes = p.Connected && !r.IsIgnored
 		return p, nil
 	}
 	closing, err := Closing(accept)
 	p.Text = []string{p.Text[0], closing.Title}
-	p.Form = nil
+	p.Form, p.Next = nil, nil
 	p.Closes = true
 	return p, err
 }

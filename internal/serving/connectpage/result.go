@@ -1,88 +1,13 @@
 package connectpage
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
-	"slices"
 
 	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/model"
 )
-
-// Messages that belong to no authorization.
-const (
-	NoLink      = "no_link"      // the link is incomplete, or too old to be known
-	Expired     = "expired"      // the link's time is over
-	Used        = "used"         // an account was connected through the link
-	Ended       = "ended"        // the link was cancelled, or was invalidated with its key or by a revocation
-	Changed     = "changed"      // the account has changed since the link was made
-	CannotStart = "cannot_start" // for a fault here or at the provider
-	OtherSite   = "other_site"   // another site has sent the form
-	TooMany     = "too_many"     // too many wrong values were entered
-)
-
-// statuses are the statuses of HTTP for messages. All others are answered with 400.
-var statuses = map[string]int{
-	NoLink: http.StatusNotFound, Expired: http.StatusGone, Used: http.StatusGone, Changed: http.StatusGone, Ended: http.StatusGone, CannotStart: http.StatusServiceUnavailable, OtherSite: http.StatusForbidden, TooMany: http.StatusGone,
-	"done": http.StatusOK, "denied": http.StatusOK, "not_installed": http.StatusOK, "browser": http.StatusForbidden, "late": http.StatusGone,
-	"choose": http.StatusOK, "duplicate": http.StatusConflict, "duplicate_values": http.StatusConflict,
-	"other_identity": http.StatusConflict, "other_values": http.StatusConflict, "other_installation": http.StatusConflict,
-	ApprovalEnded: http.StatusGone, "approval_reported": http.StatusOK, "not_approved": http.StatusOK,
-	// Not 502: proxies such as Cloudflare's replace the page of a 502 with their own.
-	"refused": http.StatusFailedDependency, "unfinished": http.StatusFailedDependency,
-	"unidentified_values": http.StatusFailedDependency, "app_permission": http.StatusFailedDependency, "install_administrator": http.StatusForbidden,
-	"pending": http.StatusAccepted, "fault": http.StatusServiceUnavailable, "repeated": http.StatusGone,
-}
-
-// messageOf names the message for an outcome.
-func messageOf(o connect.Outcome) string {
-	switch o {
-	case connect.OutcomeDone:
-		return "done"
-	case connect.OutcomeDenied, connect.OutcomeNotGranted:
-		return "denied"
-	case connect.OutcomeOtherIdentity:
-		return "other_identity"
-	case connect.OutcomeDuplicate:
-		return "duplicate"
-	case connect.OutcomeChoose:
-		return "choose"
-	case connect.OutcomeNotInstalled:
-		return "not_installed"
-	case connect.OutcomeApprovalReported:
-		return "approval_reported"
-	case connect.OutcomeNotApproved:
-		return "not_approved"
-	case connect.OutcomeApprovalEnded:
-		return ApprovalEnded
-	case connect.OutcomeRefused:
-		return "refused"
-	case connect.OutcomeExchange, connect.OutcomeNoCode, connect.OutcomeVariables, connect.OutcomeUnidentified: // the provider may have said nothing
-		return "unfinished"
-	case connect.OutcomeBrowser:
-		return "browser"
-	case connect.OutcomeLate:
-		return "late"
-	case connect.OutcomeUsed:
-		return Used
-	case connect.OutcomeEnded:
-		return Ended
-	case connect.OutcomeChanged:
-		return Changed
-	case connect.OutcomeRevoking:
-		return CannotStart
-	case connect.OutcomePending:
-		return "pending"
-	case connect.OutcomeNotStored, connect.OutcomeInterrupted, connect.OutcomeTryAgain:
-		return "fault"
-	case connect.OutcomeIssuer, connect.OutcomeTwice, connect.OutcomeNotAccepted:
-		return "invalid"
-	case connect.OutcomeRepeated:
-		return "repeated"
-	default: // OutcomeUnknown
-		return "unknown"
-	}
-}
 
 // pendingReload is after how many seconds a browser asks for the result again. Browsers
 // sometimes open a callback twice, and people reload pages. It lasts for two minutes at most:
@@ -98,96 +23,145 @@ func Message(name, accept string) (Page, error) {
 	return t.page(name, t.names("", "")...), nil
 }
 
-// Result says what became of an authorization.
+// Result says what has become of a link, and how the person goes on.
 func Result(r connect.Result, accept string) (Page, error) {
 	t, err := textsFor(accept)
 	if err != nil {
 		return Page{}, err
 	}
-	name, args := messageOf(r.Outcome), t.names(r.Product, r.Provider)
-	if r.Outcome == connect.OutcomeOtherIdentity && r.Entered {
-		name = "other_values"
-	} else if r.Outcome == connect.OutcomeOtherIdentity && r.Installed {
-		name = "other_installation"
-	} else if r.Outcome == connect.OutcomeUnidentified && r.Entered {
-		name = "unidentified_values"
-	} else if r.Outcome == connect.OutcomeDuplicate && r.Entered {
-		name = "duplicate_values"
-	} else if r.Outcome == connect.OutcomeNotAccepted && r.Reason == model.CodeNotAdministrator {
-		name = "install_administrator"
-	} else if r.Outcome == connect.OutcomeNotAccepted && r.Reason == model.CodeAppLacksPermission {
-		name = "app_permission"
-	}
+	name, args := messageOf(&r), t.names(r.Product, r.Provider)
 	p := t.page(name, args...)
-	if r.Outcome == connect.OutcomeNotGranted {
-		p.Text = slices.Insert(p.Text, 1, t.text("tick_boxes", args...))
-	}
-	if name == "other_identity" && r.HasInvalidated { // The usual text says that nothing was changed.
-		p.Text[0] = t.text("other_identity_invalidated", args...)
-	}
 	p.Product, p.Branding, p.Provider = r.Product, r.Branding, markOf(r.Provider, r.Logo)
-	p.Connected = r.Outcome == connect.OutcomeDone && len(r.Missing) == 0
-	p.Account = t.account(r.Who)
-	if p.SignedInAs = t.account(r.SignedInAs); p.SignedInAs != nil {
-		p.SignedInAs.Label = t.text("signed_in_as")
+	p.Connected = name == "done"
+	p.Account, p.SignedInAs = t.account(r.Who), t.account(r.SignedInAs)
+	var advice string
+	if messages[name].advises {
+		last := len(p.Text) - 1
+		p.Text, advice = p.Text[:last], p.Text[last]
 	}
-	switch {
-	case name == "other_identity" && p.Account != nil:
-		p.Account.Label = t.text("sign_in_as")
-		if r.Again != "" {
-			p.Text[len(p.Text)-1] = t.text("switch_account", args...)
-		}
-	case name == "duplicate" && r.Again != "":
-		p.Text = append(p.Text, t.text("switch_account", args...))
-	case name == "app_permission":
-		p.Text = append(p.Text, t.missingPermission(r.Cause)...)
-	case name == "pending":
-		p.Reload = pendingReload
-	case name == "refused" && r.Reason != "":
-		p.Text = append(p.Text, t.text("reason", append(args, "reason", r.Reason)...))
-	case (name == "unfinished" || name == "not_approved") && r.Reason != "":
-		p.Text = append(p.Text, t.text("code", "reason", r.Reason))
-	case name == "done" && len(r.Missing) > 0 && r.KeepsFirstScopes:
-		advice := t.message("remove_first", args...)
-		p.Title, p.Small = advice[0], t.text("done", args...)
-		p.Scopes = t.scopeList(r.Missing)
-		p.Text = []string{advice[1], t.message("missing")[1]}
-	case name == "done" && len(r.Missing) > 0:
-		missing := t.message("missing", args...)
-		p.Title, p.Text = missing[0], missing[1:2]
-		p.Scopes, p.Small = t.scopeList(r.Missing), missing[2]
-	}
-	if r.Outcome == connect.OutcomeOtherIdentity || name == "unidentified_values" {
-		p.Small = t.text("taking_over")
-	}
+	t.explain(&p, name, &r, args)
 	if r.Approval != nil {
 		t.offerApproval(&p, r, args)
 	}
-	if r.Again != "" {
-		p.Form = &Form{Action: "/connect/" + r.Again, Plain: r.PlainOrigins, Button: t.text("again", args...)}
-		switch name {
-		case "done":
-			p.Form.Button = t.text("continue", args...)
-		case "duplicate":
-			p.Form.Button = t.text("another_account")
-		case "choose":
-			p.Form.Choices, p.Form.Legend = numbered(r.Choices), p.Title
-			p.Form.Button, p.Form.AllowsSeveral = t.text("enter"), r.AllowsSeveral
-			if r.ChoseNothing {
-				p.Problem = t.text("chose_nothing")
-			}
-			if r.ReplacesOrganisation {
-				p.Text = t.message("replaces_organisation")
-			} else if len(r.Choices) == 1 { // The text speaks of several.
-				p.Text = nil
-			} else if r.AllowsSeveral {
-				p.Text = t.message("choose_several", args...)
-			}
-		}
-		without := t.text("try_again")
-		p.Text = slices.DeleteFunc(p.Text, func(text string) bool { return text == without }) // the button does
+	if r.KeepsAccount {
+		p.Text = append(p.Text, t.text("keeps_account", args...))
 	}
+	if r.IsIgnored {
+		p.Problem = t.text("ignored")
+	}
+	t.leadOn(&p, name, advice, &r, args)
 	return p, nil
+}
+
+// explain adds what is known besides the message.
+func (t texts) explain(p *Page, name string, r *connect.Result, args []string) {
+	if r.Outcome == connect.OutcomeOtherIdentity || name == "unidentified_values" {
+		p.Small = t.text("taking_over")
+	}
+	if p.SignedInAs != nil {
+		p.SignedInAs.Label = t.text("signed_in_as")
+	}
+	switch name {
+	case "denied":
+		if r.KeepsAccount {
+			p.Title = t.text("unchanged")
+		}
+		if r.Outcome == connect.OutcomeNotGranted {
+			p.Text = append(p.Text, t.text("tick_boxes", args...))
+		}
+	case "other_identity", "other_organisation":
+		if r.HasInvalidated { // The usual text says that nothing was changed.
+			p.Text[0] = t.text("other_identity_invalidated", args...)
+		}
+		if p.Account != nil {
+			p.Account.Label = t.text("sign_in_as")
+		}
+	case "app_permission":
+		p.Text = append(p.Text, t.missingPermission(r.Cause)...)
+	case "pending":
+		p.Reload = pendingReload
+	case "refused", "unfinished", "not_approved":
+		p.Text = append(p.Text, t.providerError(name, r.Reason, args)...)
+	case "missing":
+		p.Text, p.Small, p.Scopes = p.Text[:1], p.Text[1], t.scopeList(r.Missing)
+	case "remove_first":
+		p.Text, p.Small, p.Scopes = append(p.Text, t.message("missing")[1]), t.text("done", args...), t.scopeList(r.Missing)
+	case "choose":
+		t.offerChoices(p, r, args)
+	}
+}
+
+// providerError returns what an error code of the provider means, and the code itself for the application's support.
+func (t texts) providerError(name, code string, args []string) (lines []string) {
+	if meaning, ok := providerErrors[code]; ok {
+		lines = append(lines, t.text(meaning, args...))
+	}
+	switch {
+	case code == "":
+	case name == "refused":
+		lines = append(lines, t.text("reason", append(args, "reason", code)...))
+	default:
+		lines = append(lines, t.text("code", "reason", code))
+	}
+	return lines
+}
+
+func (t texts) offerChoices(p *Page, r *connect.Result, args []string) {
+	p.Form = &Form{
+		Action: "/connect/" + r.ChoiceState, Plain: r.PlainOrigins, Button: t.text("enter"),
+		Choices: numbered(r.Choices), Legend: p.Title, AllowsSeveral: r.AllowsSeveral,
+	}
+	if r.ChoseNothing {
+		p.Problem = t.text("chose_nothing")
+	}
+	switch {
+	case r.ReplacesOrganisation && r.Again != "": // The second line says to close the window.
+		p.Text = t.message("replaces_organisation")[:1]
+	case r.ReplacesOrganisation:
+		p.Text = t.message("replaces_organisation")
+	case len(r.Choices) == 1: // The text speaks of several.
+		p.Text = nil
+	case r.AllowsSeveral:
+		p.Text = t.message("choose_several", args...)
+	}
+}
+
+// leadOn gives the page its way on: another try, the application, or whom to ask. advice says how to try again.
+func (t texts) leadOn(p *Page, name, advice string, r *connect.Result, args []string) {
+	if r.ReturnURL != "" {
+		p.Next = &Link{URL: r.ReturnURL, Text: t.text("return")}
+		if name == "done" {
+			p.Text = nil // It says to close the window.
+		}
+	}
+	again := &Form{Action: "/connect/" + r.Again, Plain: r.PlainOrigins, Button: t.text("again")}
+	switch {
+	case r.Again == "" && (p.Connected || messages[name].leadsOn):
+	case r.Again == "" && len(r.Missing) > 0: // The list of scopes follows the text.
+		p.Small += " " + t.text("new_link")
+	case r.Again == "":
+		p.Text = append(p.Text, t.text("new_link"))
+	case r.Entered:
+		p.Next = &Link{URL: again.Action, Text: again.Button}
+	case name == "choose":
+		again.Button = t.text("sign_in_again", args...)
+		p.Restart = again
+	case r.Outcome == connect.OutcomeDone:
+		again.Button = t.text("continue", args...)
+		p.Form = again
+	case name == "duplicate":
+		again.Button = t.text("another_account")
+		p.Form = again
+	default:
+		p.Form = again
+	}
+	switch {
+	case r.Again == "":
+	case name == "duplicate" || name == "other_identity" && p.Account != nil:
+		p.Text = append(p.Text, t.text("switch_account", args...))
+	case advice != "" && advice != t.text("try_again") && name != "denied": // The button says that much.
+		p.Text = append(p.Text, advice)
+	}
 }
 
 // missingPermission returns the line that names the permission which the app lacks, if the cause of a failure has it.
@@ -200,9 +174,5 @@ func (t texts) missingPermission(cause error) []string {
 
 func (t texts) page(name string, args ...string) Page {
 	text := t.message(name, args...)
-	status, ok := statuses[name]
-	if !ok {
-		status = http.StatusBadRequest
-	}
-	return Page{Status: status, Language: t.language, Title: text[0], Text: text[1:]}
+	return Page{Status: cmp.Or(messages[name].status, http.StatusBadRequest), Language: t.language, Title: text[0], Text: text[1:]}
 }

@@ -18,7 +18,7 @@ func TestAResultSaysOnlyWhatIsKnown(t *testing.T) {
 		{connect.Result{Outcome: connect.OutcomeNoCode}, "could not be completed", "Error code"},
 		{connect.Result{Outcome: connect.OutcomeVariables}, "could not be completed", "refused"},
 		{connect.Result{Outcome: connect.OutcomeUnidentified}, "could not be completed", "permission"},
-		{connect.Result{Outcome: connect.OutcomeUnidentified, Entered: true}, "permission to read its own user", "could not be completed"},
+		{connect.Result{Outcome: connect.OutcomeUnidentified, Entered: true, Again: "link"}, "permission to read its own user", "could not be completed"},
 		{connect.Result{Outcome: connect.OutcomeNotGranted}, "shows boxes", "refused"},
 		{connect.Result{Outcome: connect.OutcomeDenied}, "did not allow", "boxes"},
 		{connect.Result{Outcome: connect.OutcomeOtherIdentity}, "another user", "installation"},
@@ -52,7 +52,7 @@ func TestARefusedPersonLearnsWhomToAsk(t *testing.T) {
 }
 
 func TestAChoiceThatMovesTheAccountSaysSo(t *testing.T) {
-	r := connect.Result{Outcome: connect.OutcomeChoose, Again: "state", Choices: []connect.Choice{{Name: "b Ltd"}}}
+	r := connect.Result{Outcome: connect.OutcomeChoose, ChoiceState: "state", Choices: []connect.Choice{{Name: "b Ltd"}}}
 	for _, r.ReplacesOrganisation = range []bool{false, true} {
 		p, err := PopupResult(r, "en")
 		if warns := strings.Contains(strings.Join(p.Text, " "), "replaces it"); err != nil || warns != r.ReplacesOrganisation {
@@ -62,7 +62,7 @@ func TestAChoiceThatMovesTheAccountSaysSo(t *testing.T) {
 }
 
 func TestThePageSaysThatNothingWasTicked(t *testing.T) {
-	r := connect.Result{Outcome: connect.OutcomeChoose, Again: "state", AllowsSeveral: true, Choices: []connect.Choice{{Name: "a"}, {Name: "b"}}}
+	r := connect.Result{Outcome: connect.OutcomeChoose, ChoiceState: "state", AllowsSeveral: true, Choices: []connect.Choice{{Name: "a"}, {Name: "b"}}}
 	for _, r.ChoseNothing = range []bool{false, true} {
 		if p, err := PopupResult(r, "en"); err != nil || strings.Contains(p.Problem, "at least one") != r.ChoseNothing {
 			t.Errorf("%+v: %q, %v", r, p.Problem, err)

@@ -58,13 +58,26 @@ func (a *api) openLink(req *request) error {
 	return req.page(func(language string) (connectpage.Page, error) { return connectpage.Consent(v, language) })
 }
 
+// strayLink answers an address below /connect/ that no route has, and reports whether it has done so. Mail programs
+// and people add a slash to a link.
+func (req *request) strayLink(r *http.Request) bool {
+	path := r.URL.EscapedPath()
+	if r.Method != http.MethodGet || !strings.HasPrefix(path, "/connect/") {
+		return false
+	}
+	if link := strings.TrimRight(path, "/"); link != path && link != "/connect" && isCleanPath(link) {
+		return req.sendTo(req.a.basePath+link) == nil
+	}
+	return wantsPage(r.Header.Get("Accept")) && req.message(connectpage.NoLink, nil) == nil
+}
+
 // closingPage closes a popup, unless the person must learn that their account lacks scopes.
 func (req *request) closingPage() error {
-	result, isPartial := req.a.Connect.PartialConsent(req.r.URL.Query().Get(connect.ClosingLink))
-	if !isPartial {
+	result, err := req.a.Connect.Revisit(&req.ctx, req.r.URL.Query().Get(connect.ClosingLink), req.browser())
+	if err != nil || len(result.Missing) == 0 {
 		return req.page(connectpage.Closing)
 	}
-	return req.page(func(language string) (connectpage.Page, error) { return connectpage.Result(result, language) })
+	return req.page(func(language string) (connectpage.Page, error) { return connectpage.PopupResult(result, language) })
 }
 
 // followLink answers POST /connect/{link}, which sends the person to the provider, or takes their choice.
@@ -129,10 +142,11 @@ func (req *request) startFlow(link string, form url.Values) error {
 func (req *request) enter(link string, form url.Values) error {
 	var refusal *connect.Refusal
 	if form != nil {
-		entered := connect.Form{Attempt: form.Get(connectpage.Attempt), Values: make(map[string]string, len(form))}
+		entered := connect.Form{Attempt: form.Get(connectpage.Attempt), Browser: req.browser(), Values: make(map[string]string, len(form))}
 		for name := range form {
 			entered.Values[name] = form.Get(name)
 		}
+		delete(entered.Values, connectpage.Attempt)
 		result, err := req.a.Connect.Enter(&req.ctx, link, entered)
 		if err == nil {
 			return req.outcome(result)
@@ -167,7 +181,7 @@ func (req *request) linkProblem(err error) error {
 	case errors.Is(err, connect.ErrExpired):
 		message = connectpage.Expired
 	case errors.Is(err, connect.ErrUsed):
-		message = connectpage.Used
+		return req.revisit()
 	case errors.Is(err, connect.ErrAccountChanged):
 		message = connectpage.Changed
 	case errors.Is(err, connect.ErrEnded):
@@ -178,6 +192,16 @@ func (req *request) linkProblem(err error) error {
 		return req.message(message, err)
 	}
 	return req.message(message, nil)
+}
+
+// revisit shows what has become of a used link. It does not redirect to the application, or Back could never pass it.
+func (req *request) revisit() error {
+	result, err := req.a.Connect.Revisit(&req.ctx, req.r.PathValue("link"), req.browser())
+	if err != nil {
+		return req.linkProblem(err)
+	}
+	req.noteOutcome(result)
+	return req.writeResult(result)
 }
 
 // callback answers GET /callback, and GET /oauth/callback/{id} for one integration alone,
@@ -198,6 +222,18 @@ func (a *api) callback(req *request) error {
 
 // outcome shows the person, or the product's page, what became of the link.
 func (req *request) outcome(r connect.Result) error {
+	req.noteOutcome(r)
+	if !r.Browser.IsZero() {
+		req.setBrowser(r.Browser)
+	}
+	if r.ReturnURL != "" && !r.IsIgnored { // The application would take an ignored attempt for a success.
+		return req.sendTo(r.ReturnURL)
+	}
+	return req.writeResult(r)
+}
+
+// noteOutcome gives the audit log and the node's log what they record.
+func (req *request) noteOutcome(r connect.Result) {
 	if r.Account != (model.Ref{}) {
 		req.account = r.Account
 		req.changed()
@@ -205,10 +241,6 @@ func (req *request) outcome(r connect.Result) error {
 	if r.Outcome.IsFailure() || r.Cause != nil {
 		req.customerError = &customerError{kind: string(r.Outcome), reason: r.Reason, cause: r.Cause}
 	}
-	if r.ReturnURL != "" {
-		return req.sendTo(r.ReturnURL)
-	}
-	return req.writeResult(r)
 }
 
 func (req *request) writeResult(r connect.Result) error {

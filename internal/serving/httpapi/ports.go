@@ -72,7 +72,7 @@ type Connect interface {
 	Choose(ctx context.Context, state, browser string, numbers ...int) (connect.Result, error)
 	Confirm(ctx context.Context, by connect.Confirmation) (connect.Confirmed, error)
 	ConfirmOnPage(ctx context.Context, by connect.Confirmation) (s connect.Status, returnURL string, err error)
-	PartialConsent(id string) (connect.Result, bool)
+	Revisit(ctx context.Context, link, browser string) (connect.Result, error)
 	Links(after string, limit int, match func(*connect.Link) bool) ([]connect.Link, error)
 	LinksWithin(tenant, after string, limit int, match func(*connect.Link) bool) ([]connect.Link, error)
 	Cancel(ctx context.Context, id string, may func(*connect.Link) bool) error

@@ -292,8 +292,8 @@ func (p *pathRoutes) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	req.serve(rt)
 }
 
-func noRoute(w http.ResponseWriter, _ *http.Request) {
-	if req, ok := w.(*request); ok {
+func noRoute(w http.ResponseWriter, r *http.Request) {
+	if req, ok := w.(*request); ok && !req.strayLink(r) {
 		req.fail(&problem{kind: kindNotFound, detail: detailNoRoute})
 	}
 }

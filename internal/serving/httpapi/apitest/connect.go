@@ -128,8 +128,10 @@ func (f *FakeConnect) ConfirmOnPage(ctx context.Context, by connect.Confirmation
 	return connect.Status{Status: "success", Account: done.Account.Ref}, f.Public + "/connect/" + connect.ClosingPage, err
 }
 
-// PartialConsent implements httpapi.Connect. No account lacks scopes.
-func (f *FakeConnect) PartialConsent(string) (connect.Result, bool) { return connect.Result{}, false }
+// Revisit implements httpapi.Connect. No browser has made an attempt.
+func (f *FakeConnect) Revisit(context.Context, string, string) (connect.Result, error) {
+	return connect.Result{Outcome: connect.OutcomeUsed}, nil
+}
 
 // PublicURL implements httpapi.Connect.
 func (f *FakeConnect) PublicURL() string { return f.Public }
