@@ -166,6 +166,9 @@ func TestAReceiptCountsTheGrantsThatNoAccountGot(t *testing.T) {
 					if got := signed.Document.OtherGrants; got["unconfirmed"] != c.unconfirmed || model.CountLiving(got)+len(revoked) != 1 {
 						t.Errorf("the receipt has %v; revoked: %v", got, revoked)
 					}
+					if j, err := core.Registry.Jobs.UserDeletion("acme", user); err != nil || len(j.Unrevoked) != c.unconfirmed {
+						t.Errorf("the deletion names the integrations %v, %v", j.Unrevoked, err)
+					}
 					r.Must(core.Member.KV().Scan("accountless/", func(_ string, value []byte, _ uint64) error {
 						return fmt.Errorf("an outcome is left: %s", value)
 					}))

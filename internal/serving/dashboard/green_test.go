@@ -98,6 +98,21 @@ func TestOverviewIsNoBetterThanAnIntegration(t *testing.T) {
 	}
 }
 
+func TestOverviewReadsEventsOnlyForANewIntegration(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const omission = "no time to read all events"
+		w := goodWorld(t)
+		w.Call("PUT", "/v1/integrations/crm", apitest.AdminKey, `{"provider":"github","client_id":"c"}`)
+		w.Events.Add(1, model.Event{ID: "e1", Type: model.EventLinkFailed, At: time.Now(), Integration: "github"})
+		slowEvents(w)
+		w.SignIn(t, apitest.AdminKey).Sees("/ui/", omission)
+		synctest.Sleep(8 * 24 * time.Hour)
+		p := w.SignIn(t, apitest.AdminKey)
+		p.SeesNot("/ui/", omission)
+		wantSummary(p, "/ui/", rating.Unknown)
+	})
+}
+
 // TestOnlyARevokedGrantIsGreen on the pages of a disconnect, a batch and an offboarding.
 func TestOnlyARevokedGrantIsGreen(t *testing.T) {
 	const helpURL = "reviewing-your-authorized-oauth-apps"

@@ -122,8 +122,12 @@ func (v *visit) overview() error {
 	return v.show("overview", "Overview", b)
 }
 
-// integrationStatuses returns the status of each integration, as its own page has it. Each gets only its own part of
-// st, so that the work does not grow with the square of their number.
+// newIntegrationAge is for how long after a change the first page looks for an integration's failed attempts. That
+// reads all events, which an integration that nobody uses must not cause for ever.
+const newIntegrationAge = 7 * 24 * time.Hour
+
+// integrationStatuses returns the status of each integration. Each gets only its own part of st, so that the work does
+// not grow with the square of their number.
 func (v *visit) integrationStatuses(known []wire.Integration, st wire.Status) map[string]status {
 	findings, accounts := map[string][]wire.Finding{}, map[string][]wire.IntegrationStatus{}
 	for _, f := range st.Findings {
@@ -135,7 +139,11 @@ func (v *visit) integrationStatuses(known []wire.Integration, st wire.Status) ma
 	statuses := make(map[string]status, len(known))
 	for _, in := range known {
 		st.Findings, st.Integrations = findings[in.ID], accounts[in.ID]
-		statuses[in.ID] = v.integrationStatus(ways["consent"], in, st)
+		if time.Since(in.UpdatedAt.Time) < newIntegrationAge {
+			statuses[in.ID] = v.integrationStatus(ways["consent"], in, st)
+		} else {
+			statuses[in.ID] = ofIntegration(in, st)
+		}
 	}
 	return statuses
 }
