@@ -58,7 +58,6 @@ var reasons = map[string]string{
 	"held":          "grantd did not ask for this narrow token, because such requests have cost other accounts their grants.",
 
 	// Credentials.
-	"used_since_backup":      "The account was restored from a backup, and its refresh token had been used after that backup.",
 	"superseded":             "The credential was replaced during the refresh.",
 	"same_token":             "The import brought the credential that the account had already.",
 	"refresh_token_replaced": "The imported refresh token has been used since.",

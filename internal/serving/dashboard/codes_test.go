@@ -83,6 +83,7 @@ func TestEveryCodeHasASentence(t *testing.T) {
 		codes []string
 		text  func(code string) string
 	}{
+		{"lines", codesIn(t, "What", types), func(code string) string { return lines[code] }},
 		{"eventLabels", codesIn(t, "EventType", types), func(code string) string { return strings.TrimPrefix(eventLabel(code), code) }},
 		{"otherGrants", codesIn(t, "OtherOutcome", types), func(code string) string { return otherGrants[model.OtherOutcome(code)] }},
 		{"grantMarks", codesIn(t, "GrantOutcome", types), func(code string) string { return grantMarks[code] }},
