@@ -151,6 +151,7 @@ soak-packages: ## run the random tests beside the code with many seeds
 	$(GO) test -count 1 -timeout 2h -run TestTablesOfFrameworks ./internal/operations/moving/accountfile -tables.seeds $$((5 * $(SEEDS)))
 	$(GO) test -count 1 -timeout 2h -run TestDamageAnywhere ./storage -damage.places $(SEEDS) -damage.seed $(FIRST)
 	$(GO) test -count 1 -run TestCrashInAnyStepOfAReplacement ./cluster/consensus -replacement.seed $(FIRST)
+	$(GO) test -count 1 -timeout 2h -cpu 1 -run AgreesWithTheAPI ./internal/connect/scenarios -walk.seeds $$((5 * $(SEEDS)))
 	$(GO) test -count 1 -timeout 2h -run TestWhatWasEndedStaysEnded ./internal/registry/scenarios -ending.seeds $(SEEDS)
 	$(GO) test -count 1 -run TestEntriesReadForEachAccount ./actors/schedule -backlog.entries 1000000
 	$(GO) test -count 1 -timeout 2h -run TestNoGrantIsLostWhileAccountsChangeSides ./internal/cli -sides.seeds $(SEEDS)
