@@ -3,6 +3,7 @@ package dashboard
 import (
 	"cmp"
 	"net/url"
+	"slices"
 
 	"github.com/grantd/grantd/internal/operations/display/rating"
 	"github.com/grantd/grantd/wire"
@@ -19,8 +20,14 @@ func ofIntegration(in wire.Integration, st wire.Status) status { return ways["co
 
 // status says how an integration is whose accounts connect in this way. in has its state, and st all else.
 func (w way) status(in wire.Integration, st wire.Status) status {
-	parts := append(w.findingStatuses(in.ID, st), w.acceptance(in, st), ofAccounts(accountsOf(st, in.ID)))
-	all := summarise(parts...).noBetterThan(completeness(st))
+	found := w.findingStatuses(in.ID, st)
+	all := summarise(slices.Concat(found, []status{w.acceptance(in, st), ofAccounts(accountsOf(st, in.ID))})...)
+	for _, f := range found {
+		if f.Title != all.Title { // The worst part must not hide another finding.
+			all.Text += " Also: " + f.Title + ". " + f.Text
+		}
+	}
+	all = all.noBetterThan(completeness(st))
 	if s, isStopped := w.stoppage(in); isStopped { // It comes first, because nothing else can recover before it.
 		return s.noBetterThan(all)
 	}
