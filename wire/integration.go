@@ -100,6 +100,10 @@ func (i Integration) Edit() (n NewIntegration) {
 	n = i.request()
 	n.ClientCertificate = "" // the stored one stays, unless there is a new key
 	n.Settings, n.Version = maps.Clone(i.Settings), i.Version
+	if json.Unmarshal(n.Settings["mcp_url"], &n.MCPURL) == nil { // The server has no OAuth, and so no MCPServer.
+		delete(n.Settings, "mcp_url")
+		n.Provider = ""
+	}
 	if i.MCP == nil {
 		return n
 	}

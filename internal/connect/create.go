@@ -87,6 +87,9 @@ func (c *Connect) Create(ctx context.Context, n NewLink) (Created, error) {
 	if err := in.Pause.Err(); err != nil {
 		return Created{}, err
 	}
+	if in.takesNoCredential() {
+		return Created{}, invalid("integration " + in.ID + " takes no credential, so nobody has anything to connect; import an account with the API key none")
+	}
 	if !in.hasPage() {
 		return Created{}, missingEndpoint("authorization_url", in)
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/providers/catalog"
 	"github.com/grantd/grantd/internal/providers/catalog/hosts"
 	"github.com/grantd/grantd/internal/providers/catalog/scopeaccess"
 	"github.com/grantd/grantd/internal/providers/integration"
@@ -84,7 +85,11 @@ func CanConnect(in *integration.Integration) bool {
 // hasPage reports whether there is a page on which people connect accounts: the provider's, or
 // that of the link.
 func (in linkIntegration) hasPage() bool {
-	return in.Entry.AuthorizationURL != "" || in.Entry.Issuer != "" || in.entersValues() || in.installs()
+	return in.Entry.AuthorizationURL != "" || in.Entry.Issuer != "" || in.entersValues() && !in.takesNoCredential() || in.installs()
+}
+
+func (in linkIntegration) takesNoCredential() bool {
+	return in.Entry.APICredential == catalog.NoCredential
 }
 
 // describeScopes returns scopes with what they allow.

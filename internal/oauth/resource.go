@@ -92,7 +92,7 @@ func (c *Client) FindResource(ctx context.Context, address string) (*Resource, e
 		}
 		return r, nil
 	}
-	return nil, misconfigured("no_resource_metadata", u.Host+" has no protected-resource metadata (RFC 9728), so its authorization server cannot be found; is the address right? Otherwise make an integration of the provider custom, with its end points")
+	return nil, misconfigured("no_resource_metadata", u.Host+" has no protected-resource metadata (RFC 9728), so its authorization server cannot be found; is the address right? If the server takes an API key, also set connect_by to values, and api_credential to none as well if it takes no credential. For OAuth without metadata, make an integration of the provider custom, with its end points")
 }
 
 // initialize is the first message of a client of the Model Context Protocol.

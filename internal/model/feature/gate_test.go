@@ -34,6 +34,7 @@ var writes = map[string]struct {
 	"a new setting of a tenant":      {level: feature.Release1_5, key: "own-integration/i~acme", value: `{"overrides":{"exclusive_scopes":[]}}`},
 	"a deleted integration":          {key: "retired/i/1", value: `{"overrides":{"exclusive_scopes":[]}}`},
 	"a check without a call":         {level: feature.Release1_5, key: "provider/p", value: `{"fields":{"marketplace_administrator":[{"match":{"access_token.role":"a"}}]}}`},
+	"an API without a credential":    {level: feature.Release1_5, key: "provider/p", value: `{"fields":{"api_credential":"none"}}`},
 	"a record that is no JSON":       {key: "integration/i", value: "text"},
 }
 

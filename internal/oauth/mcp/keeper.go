@@ -119,6 +119,9 @@ func (k *Keeper) Put(ctx context.Context, id, address string, spec integration.S
 	if err := oauth.CheckResource(address); err != nil {
 		return nil, false, invalid("mcp_url: " + reasonOf(err))
 	}
+	if isWithoutOAuth(spec) {
+		return k.putWithoutOAuth(ctx, id, address, spec, secret)
+	}
 	if spec.ClientID == "" && !secret.IsZero() {
 		return nil, false, invalid("client_secret is of no use without client_id; leave both out to have a client registered")
 	}

@@ -70,7 +70,7 @@ func (k *Keeper) serverOf(ctx context.Context, resource *oauth.Resource, given i
 		}
 		return k.given(ctx, resource, issuer)
 	}
-	if old == nil {
+	if old == nil || old.MCP.IsWithoutOAuth() { // It has no refresh tokens.
 		return k.protocol.Discover(ctx, resource.AuthorizationServers[0])
 	}
 	before := old.Entry.Issuer

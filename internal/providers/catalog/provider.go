@@ -199,6 +199,8 @@ type Provider struct {
 	// an input in braces. A header whose value has no placeholder is only a default, which your request can
 	// replace. If you write a colon or `{token}` after the word `Basic`, as in `Authorization: Basic
 	// {username}:{password}`, grantd fills in the values and then encodes everything after that word in Base64.
+	// Write `none` for an API that takes no credential. The entry then has `connect_by: values` and no `inputs`, and
+	// its accounts are imported with the API key `none`.
 	//
 	// Default: The header `Authorization`.
 	APICredential string `field:"api_credential" topic:"api" form:"api_credential"` // See [apicredential.Parse].
@@ -470,3 +472,6 @@ func (p *Provider) Separator() string {
 
 // IsOperatorsOwn reports whether an entry is neither built in nor extends another.
 func (p *Provider) IsOperatorsOwn() bool { return p.Origin != Builtin && p.Extends == "" }
+
+// NoCredential is the api_credential of an API that takes none, and the API key that its accounts have.
+const NoCredential = "none"

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"strconv"
 
 	"github.com/grantd/grantd/internal/model/feature"
 	"github.com/grantd/grantd/internal/providers/catalog"
@@ -20,6 +21,9 @@ func Needs(_ string, value []byte) []feature.Feature {
 func FieldNeeds(given map[string]json.RawMessage) (needs []feature.Feature) {
 	if extendsAdministratorChecks(given) {
 		needs = append(needs, feature.Setting(feature.Release1_5, "marketplace_administrator or installation_check in the form of 1.5"))
+	}
+	if string(given["api_credential"]) == strconv.Quote(catalog.NoCredential) {
+		needs = append(needs, feature.Setting(feature.Release1_5, "api_credential with the value none"))
 	}
 	for _, name := range slices.Sorted(maps.Keys(given)) {
 		if level, isLater := fieldLevels[name]; isLater {

@@ -10,7 +10,7 @@ import (
 
 // Kinds of clients that integrations of MCP servers can have.
 const (
-	// ClientGiven: the operator sent its id.
+	// ClientGiven: the operator sent its id, or the server needs none.
 	ClientGiven = "given"
 	// ClientDocument: its id is the address of a document that this installation publishes.
 	ClientDocument = "document"
@@ -32,7 +32,7 @@ const CallbackPath = "/oauth/callback/"
 type MCP struct {
 	URL string `json:"url"` // as the operator gave it
 	// Resource is the server for which tokens are requested (RFC 8707). Issuer is the
-	// authorization server that issues them.
+	// authorization server that issues them, or empty for a server without OAuth.
 	Resource string `json:"resource"`
 	Issuer   string `json:"issuer"`
 	// Found are the names of the overrides that were found, not sent by the operator, in
@@ -55,6 +55,9 @@ type MCP struct {
 	LookedAt       time.Time `json:"looked_at"`
 	RediscoveredAt time.Time `json:"mended_at,omitzero"`
 }
+
+// IsWithoutOAuth reports whether there is a server, and it takes entered values or no credential. m may be nil.
+func (m *MCP) IsWithoutOAuth() bool { return m != nil && m.Issuer == "" }
 
 // MCPClient is the part of a write that concerns the integration's client.
 type MCPClient struct {

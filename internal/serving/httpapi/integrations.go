@@ -308,7 +308,14 @@ func integrationOf(in *integration.Integration) wire.Integration {
 	info.SigningSecretSet = in.HasSigningSecret()
 	info.ResourcesHeldAt = wire.At(in.ResourceHolds.Since())
 	info.Replaces, info.Tenant = ownerOf(in.ID)
-	return wire.Integration{IntegrationInfo: info, Settings: in.Overrides}
+	if !in.MCP.IsWithoutOAuth() {
+		return wire.Integration{IntegrationInfo: info, Settings: in.Overrides}
+	}
+	// The member mcp promises an authorization server. Given has copied the settings.
+	info.MCP = nil
+	settings := in.Given().Overrides
+	settings["mcp_url"] = wire.AppendString(nil, in.MCP.URL)
+	return wire.Integration{IntegrationInfo: info, Settings: settings}
 }
 
 func mcpServerOf(m *integration.MCP) *wire.MCPServer {

@@ -75,7 +75,7 @@ var forms = map[string]form{
 	"grouped_regexp":   {label: "regular expression", pattern: `\(`, maxLength: maxText},
 
 	"certificates":          {label: "text", maxLength: 32 << 10, reader: "pemText"},
-	"api_credential":        {label: "text, or list of texts", pattern: `\{[a-z][a-z0-9_]*\}`, maxLength: maxURL, reader: "lines"},
+	"api_credential":        {label: "text, or list of texts", pattern: `^none$|\{[a-z][a-z0-9_]*\}`, maxLength: maxURL, reader: "lines"},
 	"client_credential":     {label: "header", pattern: `^[A-Za-z0-9-]{1,64}:.*\{client_secret\}`, maxLength: maxText},
 	"revocation_credential": {label: "header", pattern: `^[A-Za-z0-9-]{1,64}:.*\{(token|client_secret)\}`, maxLength: maxText},
 }

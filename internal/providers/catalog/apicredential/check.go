@@ -21,6 +21,12 @@ func Check(wrong *fieldcheck.Problems, p *catalog.Provider) {
 		}
 		return
 	}
+	if p.APICredential == catalog.NoCredential {
+		if p.ConnectBy != catalog.ByValues || len(p.Inputs) > 0 || p.RequestJWT != nil {
+			wrong.Clash(field, "can be none only with connect_by values, and without inputs and request_jwt")
+		}
+		return
+	}
 	places, err := Parse(p.APICredential)
 	if err != nil {
 		wrong.Add(field, "%s", err)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/providers/catalog"
 	"github.com/grantd/grantd/internal/providers/catalog/inputs"
 	"github.com/grantd/grantd/internal/providers/catalog/internal/syntax"
 	"github.com/grantd/grantd/internal/providers/catalog/placeholder"
@@ -98,8 +99,11 @@ func ParseClient(s string) (Place, error) {
 //	$.key={token}
 //
 // Names in braces are token, or those of inputs. A line without them has a fixed value. The
-// text after Basic is encoded as HTTP Basic requires if it has a colon or {token}.
+// text after Basic is encoded as HTTP Basic requires if it has a colon or {token}. [catalog.NoCredential] has no places.
 func Parse(s string) ([]Place, error) {
+	if s == catalog.NoCredential {
+		return nil, nil
+	}
 	var all []Place
 	carries := false
 	for line := range strings.SplitSeq(s, "\n") {

@@ -33,6 +33,12 @@ func Import(p *catalog.Provider, i *model.Import, had map[string]string) error {
 	if i.Erased() {
 		return nil
 	}
+	if p.APICredential == catalog.NoCredential {
+		if key, ok := i.Credential.(model.APIKey); !ok || key.Key.Reveal() != catalog.NoCredential {
+			return &model.FieldError{Field: "credentials", Text: `must be {"type": "api_key", "api_key": "none"}, because the provider's API takes no credential`}
+		}
+		return nil
+	}
 	entered, err := inputs.Of(p).EnteredValues(i.Credential)
 	if err != nil {
 		return err

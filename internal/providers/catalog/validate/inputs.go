@@ -48,7 +48,7 @@ func checkInputs(wrong *fieldcheck.Problems, p *catalog.Provider) {
 	if !p.ConnectBy.EntersValues() {
 		return
 	}
-	if len(inputs.Of(p).SecretNames()) == 0 {
+	if len(inputs.Of(p).SecretNames()) == 0 && p.APICredential != catalog.NoCredential {
 		wrong.Clash(field, "must have a value that is secret and that each account has")
 	}
 	for _, u := range []catalog.NamedValue{{Field: "authorization_url", Value: p.AuthorizationURL}, {Field: "token_url", Value: p.TokenURL}, {Field: "issuer", Value: p.Issuer}, {Field: "revocation_url", Value: p.RevocationURL}} {
