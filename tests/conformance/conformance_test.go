@@ -18,7 +18,7 @@ import (
 
 const legacy, modern = "2025-11-25", "2026-07-28"
 
-// notApplicable matches the scenarios and checks that do not count.
+// notApplicable matches the scenarios and checks for what grantd does not offer.
 var notApplicable = regexp.MustCompile(strings.Join([]string{
 	// grantd does not declare these capabilities.
 	`^(resources|prompts|completion|logging|tasks)-`, `resource-not-found`, `non-tool-request`, `(prompts|resources).*-caching-hints`, `^tools-call-with-logging`,
@@ -27,21 +27,50 @@ var notApplicable = regexp.MustCompile(strings.Join([]string{
 	`^auth/(client-credentials|enterprise|dpop|wif)`,
 	// This needs a node with a public address.
 	`^auth/basic-cimd`,
-	// This needs an idle machine. Package mcpgateway tests it in virtual time.
-	`client-sse-retry-timing`,
+	timedCheck,
 }, "|"))
 
 // expectation is the outcome of one run. docs/reference/mcp-reference.md gives the reason for each deviation.
 type expectation struct {
 	passed     int
+	whole      score
 	deviations []string
+}
+
+// score counts all scenarios and checks, also those for what grantd does not offer.
+type score struct{ passedScenarios, scenarios, passedChecks, checks int }
+
+// timedCheck needs an idle machine. Package mcpgateway tests the same in virtual time.
+const timedCheck = "client-sse-retry-timing"
+
+// scoreOf leaves out timedCheck. A scenario passes if all its checks do, without a warning.
+func scoreOf(all map[string]check) (s score) {
+	hasFailed := map[string]bool{}
+	for name, c := range all {
+		if c.ID == timedCheck {
+			continue
+		}
+		scenario, _, _ := strings.Cut(name, ":")
+		hasFailed[scenario] = hasFailed[scenario] || c.Status != "SUCCESS"
+		s.checks++
+		if c.Status == "SUCCESS" {
+			s.passedChecks++
+		}
+	}
+	s.scenarios = len(hasFailed)
+	for _, failed := range hasFailed {
+		if !failed {
+			s.passedScenarios++
+		}
+	}
+	return s
 }
 
 func TestAsAServer(t *testing.T) {
 	const anyOrigin = "dns-rebinding-protection:localhost-host-rebinding-rejected"
 	for revision, want := range map[string]expectation{
-		legacy: {34, []string{anyOrigin}},
-		modern: {101, []string{
+		legacy: {34, score{13, 32, 52, 71}, []string{anyOrigin}},
+		modern: {101, score{24, 49, 126, 175}, []string{
 			anyOrigin,
 			"json-schema-2020-12:sep-2106-composition-keywords-preserved",
 			"server-stateless:sep-2575-server-sends-tools-list-changed-on-subscription",
@@ -58,8 +87,8 @@ func TestAsAServer(t *testing.T) {
 func TestAsAClient(t *testing.T) {
 	const lateChallenge = "auth/scope-step-up:scope-step-up-initial"
 	for revision, want := range map[string]expectation{
-		legacy: {185, []string{lateChallenge}},
-		modern: {318, []string{
+		legacy: {185, score{16, 25, 185, 205}, []string{lateChallenge}},
+		modern: {318, score{28, 39, 318, 337}, []string{
 			lateChallenge,
 			"auth/scope-step-up:sep-2350-scope-union-on-reauth", // It misses the scope of that challenge.
 			"auth/authorization-server-migration:sep-2352-reregister-on-as-change",
@@ -89,12 +118,12 @@ type check struct{ ID, Status, Description, ErrorMessage string }
 
 var resultFile = regexp.MustCompile(`^(?:server-)?(.*)-\d{4}-\d\d-\d\dT[^/]*/checks.json$`)
 
-// run returns the checks that count, by scenario and id. A check that is made several times has its worst outcome.
+// run returns all checks, by scenario and id. A check that is made several times has its worst outcome.
 func run(t *testing.T, suite *exec.Cmd) map[string]check {
 	t.Helper()
 	dir := t.TempDir()
 	suite.Args = append(suite.Args, "--output-dir", dir)
-	output, exit := suite.CombinedOutput() // The suite also fails for scenarios that do not count.
+	output, exit := suite.CombinedOutput() // The suite also fails for scenarios of what grantd does not offer.
 	all := map[string]check{}
 	must(t, fs.WalkDir(os.DirFS(dir), ".", func(path string, _ fs.DirEntry, err error) error {
 		scenario := resultFile.FindStringSubmatch(path)
@@ -107,7 +136,7 @@ func run(t *testing.T, suite *exec.Cmd) map[string]check {
 		must(t, json.Unmarshal(data, &checks))
 		severity := map[string]int{"SUCCESS": 1, "WARNING": 2, "FAILURE": 3}
 		for _, c := range checks {
-			if name := scenario[1] + ":" + c.ID; !notApplicable.MatchString(name) && severity[c.Status] > severity[all[name].Status] {
+			if name := scenario[1] + ":" + c.ID; severity[c.Status] > severity[all[name].Status] {
 				all[name] = c
 			}
 		}
@@ -121,6 +150,10 @@ func run(t *testing.T, suite *exec.Cmd) map[string]check {
 
 func (want expectation) compare(t *testing.T, got map[string]check) {
 	t.Helper()
+	if whole := scoreOf(got); whole != want.whole {
+		t.Errorf("the whole suite has %+v, want %+v; if the change is intended, correct docs/reference/mcp-reference.md too", whole, want.whole)
+	}
+	maps.DeleteFunc(got, func(name string, _ check) bool { return notApplicable.MatchString(name) })
 	passed := 0
 	for _, name := range slices.Sorted(maps.Keys(got)) {
 		if c := got[name]; c.Status == "SUCCESS" {
