@@ -83,6 +83,9 @@ type Connection struct {
 	// grantd retries by itself, and the customer need not reconnect yet.
 	Incident string    `json:"incident,omitempty"`
 	Unusable *Unusable `json:"unusable,omitempty"` // absent unless the account is active and callers cannot use it
+	// The scopes that were requested and that the person has not allowed. A reconnect asks for them again. The
+	// field is absent if there are none.
+	MissingScopes []string `json:"missing_scopes,omitempty"`
 	// It is `true` in the session of a user for an account of the whole tenant, which that user cannot change.
 	// Otherwise it is absent.
 	Shared bool `json:"shared,omitempty"`
@@ -102,6 +105,10 @@ type Connection struct {
 type ConnectionList struct {
 	// The accounts.
 	Connections []Connection `json:"connections"`
+	// The session's tenant. Compare it and `user` before you repeat a request with a renewed session.
+	Tenant string `json:"tenant,omitempty"`
+	// The session's user, if it has one.
+	User string `json:"user,omitempty"`
 	// What the session allows.
 	Allow []string `json:"allow"`
 	// It is `true` if the session has a `page_url`, so that a request for a link needs `confirms`. Otherwise it is

@@ -11,6 +11,8 @@ export interface Connection {
   incident?: string
   /** Set if the account is active, but callers cannot use it. */
   unusable?: { cause: string; since: string; remedy: string; resource?: string }
+  /** The scopes that the customer has not allowed. It is absent if there are none. */
+  missing_scopes?: string[]
   /** In a user's session, true for an account of the whole tenant, which the user cannot change. */
   shared?: boolean
   /** Whose account it is at the provider. These texts come from the provider's users, so escape them. */
@@ -37,7 +39,9 @@ export interface GrantdConnectionsAttributes {
 }
 
 export interface GrantdConnectionsEvents {
+  /** An account was connected, reconnected or disconnected here, or its state or its missing scopes have changed. */
   'grantd-change': CustomEvent<Connection>
+  /** The session has expired. Set a new key as the attribute `session`, and the customer's action continues. */
   'grantd-expired': CustomEvent<null>
 }
 

@@ -21,6 +21,7 @@ const TEXTS = {
   expired: 'Expired on {date}|Am {date} abgelaufen|Caducó el {date}|A expiré le {date}|Scaduto il {date}|有効期限切れ: {date}|Verlopen op {date}|Wygasło {date}|Expirou a {date}|Upphörde {date}',
   removed: 'No longer has access to {name}|Hat keinen Zugriff mehr auf {name}|Ya no tiene acceso a {name}|N’a plus accès à {name}|Non ha più accesso a {name}|{name} にアクセスできなくなりました|Heeft geen toegang meer tot {name}|Nie ma już dostępu do: {name}|Já não tem acesso a {name}|Har inte längre åtkomst till {name}',
   removedUnnamed: 'Has lost access to an organisation|Hat den Zugriff auf eine Organisation verloren|Ha perdido el acceso a una organización|A perdu l’accès à une organisation|Ha perso l’accesso a un’organizzazione|組織にアクセスできなくなりました|Heeft geen toegang meer tot een organisatie|Utracono dostęp do organizacji|Perdeu o acesso a uma organização|Har förlorat åtkomsten till en organisation',
+  missing: 'Missing permissions: {name}|Fehlende Berechtigungen: {name}|Faltan permisos: {name}|Autorisations manquantes : {name}|Autorizzazioni mancanti: {name}|不足している権限: {name}|Ontbrekende machtigingen: {name}|Brakujące uprawnienia: {name}|Permissões em falta: {name}|Behörigheter som saknas: {name}',
   unusable: 'Not working. Check your account at the provider|Funktioniert nicht. Prüfen Sie Ihr Konto beim Anbieter|No funciona. Revise su cuenta en el proveedor|Ne fonctionne pas. Vérifiez votre compte chez le fournisseur|Non funziona. Controlla il tuo account presso il fornitore|動作していません。プロバイダー側のアカウントを確認してください|Werkt niet. Controleer uw account bij de aanbieder|Nie działa. Sprawdź swoje konto u dostawcy|Não funciona. Verifique a sua conta no fornecedor|Fungerar inte. Kontrollera ditt konto hos leverantören',
   shared: 'Shared with your organisation|Mit Ihrer Organisation geteilt|Compartida con su organización|Partagée avec votre organisation|Condiviso con la tua organizzazione|組織で共有|Gedeeld met uw organisatie|Wspólne dla Twojej organizacji|Partilhada com a sua organização|Delad med din organisation',
   connect: 'Connect|Verbinden|Conectar|Connecter|Collega|接続する|Verbinden|Połącz|Ligar|Anslut',
@@ -33,6 +34,7 @@ const TEXTS = {
   renamed: 'Renamed|Umbenannt|Nombre cambiado|Nom modifié|Nome modificato|名前を変更しました|Naam gewijzigd|Zmieniono nazwę|Nome alterado|Namnet har ändrats',
   disconnected: 'Disconnected|Getrennt|Desconectado|Déconnecté|Scollegato|接続を解除しました|Ontkoppeld|Odłączono|Desligado|Frånkopplad',
   continueThere: 'Continue in the new window.|Machen Sie im neuen Fenster weiter.|Continúe en la ventana nueva.|Continuez dans la nouvelle fenêtre.|Continua nella nuova finestra.|新しいウィンドウで続けてください。|Ga verder in het nieuwe venster.|Kontynuuj w nowym oknie.|Continue na nova janela.|Fortsätt i det nya fönstret.',
+  partly: 'Connected, but some permissions are missing.|Verbunden, aber es fehlen Berechtigungen.|Conectado, pero faltan permisos.|Connecté, mais il manque des autorisations.|Collegato, ma mancano alcune autorizzazioni.|接続済みですが、権限が不足しています。|Verbonden, maar er ontbreken machtigingen.|Połączono, ale brakuje uprawnień.|Ligado, mas faltam permissões.|Ansluten, men behörigheter saknas.',
   notYet: 'Not connected yet.|Noch nicht verbunden.|Aún no está conectado.|Pas encore connecté.|Non ancora collegato.|まだ接続されていません。|Nog niet verbonden.|Jeszcze nie połączono.|Ainda não está ligado.|Inte ansluten än.',
   duplicate: 'Already connected|Bereits verbunden|Ya está conectado|Déjà connecté|Già collegato|すでに接続されています|Al verbonden|Już połączono|Já está ligado|Redan ansluten',
   chooseAnother: 'Use another account|Anderes Konto verwenden|Usar otra cuenta|Utiliser un autre compte|Usa un altro account|別のアカウントを使う|Ander account gebruiken|Użyj innego konta|Usar outra conta|Använd ett annat konto',
@@ -51,6 +53,11 @@ const TEXTS = {
   wrongUser: 'You are signed in here as a different user.|Sie sind hier als eine andere Person angemeldet.|Ha iniciado sesión aquí como otro usuario.|Votre session ici est celle d’un autre utilisateur.|Qui hai effettuato l’accesso come un altro utente.|ここでは別のユーザーとしてログインしています。|U bent hier aangemeld als een andere gebruiker.|Zalogowano tu innego użytkownika.|Tem sessão iniciada aqui como outro utilizador.|Du är inloggad här som en annan användare.',
   startAgain: 'Start again here.|Beginnen Sie hier erneut.|Empiece de nuevo aquí.|Recommencez ici.|Ricomincia da qui.|ここでもう一度試してください。|Begin hier opnieuw.|Zacznij tu ponownie.|Comece de novo aqui.|Börja om här.',
   tooLate: 'The time has run out.|Die Zeit ist abgelaufen.|Se ha agotado el tiempo.|Le délai est écoulé.|Il tempo è scaduto.|時間切れになりました。|De tijd is verstreken.|Czas minął.|O tempo esgotou-se.|Tiden har gått ut.',
+  later: 'Try again in a few minutes.|Versuchen Sie es in einigen Minuten erneut.|Inténtelo de nuevo en unos minutos.|Réessayez dans quelques minutes.|Riprova tra alcuni minuti.|数分後にもう一度試してください。|Probeer het over enkele minuten opnieuw.|Spróbuj ponownie za kilka minut.|Tente de novo dentro de alguns minutos.|Försök igen om några minuter.',
+  support: 'If this happens again, ask support.|Wenn das erneut passiert, fragen Sie den Support.|Si vuelve a ocurrir, pida soporte.|Si cela se reproduit, demandez à l’assistance.|Se succede di nuovo, chiedi all’assistenza.|再発する場合はサポートへご連絡ください。|Vraag support als dit opnieuw gebeurt.|Jeśli to się powtórzy, zapytaj pomoc techniczną.|Se voltar a acontecer, peça ajuda ao suporte.|Fråga supporten om det händer igen.',
+  administrator: 'An administrator must do this.|Das muss ein Administrator tun.|Debe hacerlo un administrador.|Un administrateur doit le faire.|Deve farlo un amministratore.|管理者による操作が必要です。|Een beheerder moet dit doen.|Musi to zrobić administrator.|Tem de ser um administrador a fazê-lo.|En administratör måste göra det.',
+  sessionExpired: 'The session has expired. Reload the page.|Die Sitzung ist abgelaufen. Laden Sie die Seite neu.|La sesión ha caducado. Recargue la página.|La session a expiré. Rechargez la page.|La sessione è scaduta. Ricarica la pagina.|セッションの有効期限が切れました。ページを再読み込みしてください。|De sessie is verlopen. Laad de pagina opnieuw.|Sesja wygasła. Odśwież stronę.|A sessão expirou. Recarregue a página.|Sessionen har gått ut. Ladda om sidan.',
+  reload: 'Reload|Neu laden|Recargar|Recharger|Ricarica|再読み込み|Opnieuw laden|Odśwież|Recarregar|Ladda om',
   errorCode: 'Error code: {name}|Fehlercode: {name}|Código de error: {name}|Code d’erreur : {name}|Codice di errore: {name}|エラーコード: {name}|Foutcode: {name}|Kod błędu: {name}|Código de erro: {name}|Felkod: {name}',
   failed: 'This does not work at the moment.|Das geht im Moment nicht.|No funciona en este momento.|Cela ne fonctionne pas pour le moment.|Al momento non funziona.|現在は利用できません。|Dat gaat nu niet.|To w tej chwili nie działa.|De momento não funciona.|Det fungerar inte just nu.',
 }
@@ -88,16 +95,16 @@ text { font-size: 14px; font-weight: 600; fill: #fff; text-anchor: middle; domin
 .detail, .description { font-size: .875em; color: var(--muted) }
 .state { font-size: .875em; color: var(--muted) }
 .state::before { content: ''; display: inline-block; width: .5rem; height: .5rem; margin-inline-end: .4rem; border-radius: 50%; background: var(--grantd-success, #2da160) }
-.attention .state { color: var(--warning) }
+.attention .state, .missing { color: var(--warning) }
 .removed { max-width: 45% }
-.retrying { order: 1; flex-basis: 100% }
-.attention .state::before, .retrying::before { background: currentColor }
+.remark { order: 1; flex-basis: 100% }
+.attention .state::before, .remark::before { background: currentColor }
 @media (width < 36rem) {
-  .attention .about, .about:has(+ .retrying) { flex-basis: calc(100% - 4rem) }
+  .attention .about, .about:has(+ .remark) { flex-basis: calc(100% - 4rem) }
   .attention .state { flex-basis: 100%; max-width: none }
-  .retrying { order: 0 }
-  .attention .main-button, .retrying + .button:not(.menu-button) { flex-grow: 1 }
-  .connected .state:not(.retrying) { display: none }
+  .remark { order: 0 }
+  .attention .main-button, .remark + .button:not(.menu-button) { flex-grow: 1 }
+  .connected .state:not(.remark) { display: none }
 }
 @media (width < 24rem) {
   .available .about:has(.description) { flex-basis: calc(100% - 4rem) }
@@ -136,18 +143,31 @@ p > .input { margin-block: .75rem .25rem }
 :focus-visible { outline: 3px solid; outline-offset: 2px }
 .main-button:focus-visible { outline-color: CanvasText }`
 
-const OFTEN = 5e3 // ms between requests while the person authorises
+const OFTEN = 5e3 // ms between requests while the person authorises, and after a first failure
 const SELDOM = 6e4
+const TIMEOUT = 3e4 // ms for which a request waits for its answer, and an action for a new session
+const RENEWAL = 3e3 // ms without a new session after which the person is asked to reload
+const FOLLOWED = 3 // the newest links, whose results are requested
 const GRACE = 18e5 // ms after a link's expiry in which a person who has begun may still finish
 const MANY = 8 // rows; from this number on, there is a search field
-const NAMED = 2 // organisations of an account; further ones are counted
+const NAMED = 2 // organisations or scopes of an account; further ones are counted
 const LONGEST = 64 // characters of a provider's text
 
-// The texts for the reasons with which a link fails. Other reasons are shown as codes.
-const REASONS = new Map([
-  ['wrong_user', 'wrongUser'],
-  ...['link_expired', 'flow_expired', 'not_confirmed', 'not_chosen'].map((reason) => [reason, 'tooLate']),
-])
+// The texts that explain the reasons with which a link fails, and those reasons. A provider can send any other code,
+// which is treated like those for support.
+const REASONS = {
+  'denied startAgain': 'access_denied denied scopes_not_granted',
+  'wrongUser': 'wrong_user',
+  'tooLate': 'link_expired flow_expired not_confirmed not_chosen',
+  'startAgain': 'account_changed account_disconnected grant_replaced link_ended link_used repeated twice unknown wrong_browser',
+  'failed later': 'connection_refused dns http_503 identity_unavailable interrupted not_opened not_stored not_verified revocation_pending server_error temporarily_unavailable timeout unavailable unreachable',
+  'administrator': 'not_administrator not_installed',
+  'otherAccount': 'other_identity other_installation',
+  'duplicate': 'already_connected',
+  'support errorCode': 'app_lacks_permission bad_id_token bad_variables exchange_failed invalid_scope issuer_mismatch no_code not_accepted outgoing_proxy refused tls',
+}
+
+const textsFor = (reason) => (Object.keys(REASONS).find((texts) => REASONS[texts].split(' ').includes(reason)) ?? 'support errorCode').split(' ')
 
 const make = (tag, properties, ...children) => {
   const element = Object.assign(document.createElement(tag), properties)
@@ -177,12 +197,14 @@ const holderOf = ({ holder }) => shorten(holder?.email ?? holder?.name)
 
 const removedOf = (c) => c.organisations?.filter((o) => o.removed) ?? []
 
-// organisationNames returns the first names of some organisations, and the number of the others.
-function organisationNames(organisations = []) {
-  const names = organisations.map((o) => shorten(o.name)).filter(Boolean).slice(0, NAMED)
-  const others = organisations.length - names.length
+// firstNames returns the first names of a list, and the number of its other entries.
+function firstNames(all) {
+  const names = all.map((name) => shorten(name)).filter(Boolean).slice(0, NAMED)
+  const others = all.length - names.length
   return names.length && others ? [...names, `+${others}`] : names
 }
+
+const organisationNames = (organisations = []) => firstNames(organisations.map((o) => o.name))
 
 // namesOf returns what a connection or an integration is called: the provider and its qualifier, the account's own
 // name, its holder and its organisations.
@@ -214,6 +236,9 @@ function needOf(c) {
 // reconnectHelps reports whether a connection needs a person, and a new link is what they can do.
 const reconnectHelps = (c) => ![undefined, 'unusable'].includes(needOf(c))
 
+// conditionOf returns what grantd-change reports the changes of.
+const conditionOf = (c) => [c.state, ...c.missing_scopes ?? []].join(' ')
+
 // initials draws a logo from a provider's name, which always gets the same colour.
 function initials(name) {
   const [svg, text] = ['svg', 'text'].map((tag) => document.createElementNS('http://www.w3.org/2000/svg', tag))
@@ -239,49 +264,67 @@ function place(menu, button) {
   menu.style.translate = `${rightToLeft ? 0 : '-100%'} ${above ? '-100%' : 0}`
 }
 
-// Without a popup, the person leaves the page. grantd sends them back without the URL's fragment, and with its
-// result in these parameters, which replace those of the page. So the tab's storage remembers the URL.
-const RESULT = ['account', 'status', 'reason']
+/**
+ * An attempt is a link that the person has opened, in a popup or in place of the page. Either way, its result comes
+ * from the API.
+ *
+ * @typedef {object} Attempt
+ * @property {string} [id] the link's id
+ * @property {{account?: string, integration?: string}} [target] what the person wanted to connect
+ * @property {string} [account] the id of the link's account
+ * @property {boolean} [wasActive] whether that account worked before
+ * @property {number} [until] when the link expires
+ * @property {object} [result] the final result, once it is known
+ * @property {string} [said] identifies the last message about it
+ * @property {boolean} [announced] whether the page has got its grantd-change
+ */
+
+// Without a popup, the person leaves the page. So the tab's storage has the attempt, with the page's URL (href), the
+// tenant, and whether the element was an alert. It stays there, because Back can lead to the provider once more.
 const TRIP = 'grantd-trip'
 
 // trip returns what the tab remembers, after storing a value if there is one. Browsers can forbid storage.
 function trip(value) {
   try {
-    if (value === null) sessionStorage.removeItem(TRIP)
-    else if (value) sessionStorage.setItem(TRIP, JSON.stringify(value))
+    if (value) sessionStorage.setItem(TRIP, JSON.stringify(value))
     return JSON.parse(sessionStorage.getItem(TRIP))
   } catch {
     return null
   }
 }
 
+// grantd sends the person back without the URL's fragment, and with these parameters in place of the page's own.
+const RESULT = ['account', 'status', 'reason']
+
 const hasResult = (query, tenant) => query.get('account')?.startsWith(tenant + '/') && ['success', 'denied', 'error'].includes(query.get('status'))
 
-// comeBack restores the URL that the person has left, and returns their attempt, with the result if they have brought
-// one. grantd's parameters stay unless the page has its own of the same name, because pages may read them.
+const isRecent = (attempt) => Date.now() < attempt.until + GRACE
+
+let leaving = false // The page is being replaced, so the next one reports the attempt.
+
+// comeBack returns the attempt for which the person has left this page, if there is one.
 function comeBack() {
   const left = trip()
-  if (!left) return
-  if (left.result) {
-    trip(null)
-    return left
-  }
+  if (!left || new URL(left.href).pathname !== location.pathname) return
+  const isNewVisit = performance.getEntriesByType('navigation')[0]?.type === 'navigate'
+  if (!isNewVisit || !hasResult(new URLSearchParams(location.search), left.tenant)) return isRecent(left) ? left : undefined
+  restoreURL(left)
+  return trip({ ...left, said: undefined }) // Each return gets a message, even the same one.
+}
+
+// restoreURL goes to the URL that the person has left. grantd's parameters stay unless the page has its own of the same
+// name, because pages may read them.
+function restoreURL({ href, tenant }) {
   const here = new URL(location)
-  const to = new URL(left.href)
-  if (here.pathname !== to.pathname) return
-  // A page that fails to confirm a link does not send the person back, so they may come without a result.
-  if (!hasResult(here.searchParams, left.tenant) || here.href === to.href) return left
-  const result = Object.fromEntries(RESULT.map((name) => [name, here.searchParams.get(name)]))
-  const own = hasResult(to.searchParams, left.tenant) ? [] : RESULT.filter((name) => to.searchParams.has(name))
+  const to = new URL(href)
+  const own = hasResult(to.searchParams, tenant) ? [] : RESULT.filter((name) => to.searchParams.has(name))
   if (own.length) {
     for (const name of RESULT) if (!own.includes(name) && here.searchParams.has(name)) to.searchParams.set(name, here.searchParams.get(name))
-    trip({ ...left, result }) // Another query loads the page again.
-    return location.replace(to)
+  } else {
+    to.search = here.search
   }
-  trip(null)
-  to.search = here.search
-  if (to.hash) location.replace(to)
-  return { ...left, result }
+  leaving = to.search !== here.search
+  if (leaving || to.hash) location.replace(to)
 }
 
 // After a consent, grantd sends the person to the session's page_url with a code, which a session there confirms.
@@ -300,7 +343,7 @@ function removeCodeFromURL() {
 }
 
 // This does not wait for an element, because the page may show none until it has its fragment again.
-let brought = globalThis.document && comeBack()
+let brought = globalThis.document && comeBack() // until an element has taken it
 
 let sheet // works under any Content-Security-Policy
 
@@ -320,17 +363,24 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
   #noMatch = part('p', 'no-match', { ariaLive: 'polite' })
   #status = part('p', 'status', { role: 'status' })
   #connections // as they are shown
-  #session // whose they are
+  #session // the key with which they were loaded, and with which the person acts on them
+  #owner // that session's tenant and user
   #drawn // from which data
-  #asked = new Set() // the accounts for which windows were opened
-  #waiting // for the person, in the last of them
-  #attempt // the newest link: its id, target and account, until when it works, and its last failure
-  #question // the open dialog about that failure
+  #attempts = [] // the newest is last
+  #announced = new Set() // the accounts that have had a grantd-change since that one began
+  #question // the open dialog about its failure
+  #returned // whether the person has come back to the page since the last load
   #foreign // the code that the session could not confirm, and that session
-  #returned // from that window
-  #refusals = 0 // of sessions, in a row
-  #outcome // of an action; shown until the next one
-  #timer
+  #draft // the account and the name of a rename that has failed
+  #message // the nodes that say what has become of the last action
+  #isBrief // whether the next load removes that message
+  #problem // the name of the text that says why the list is not current; it hides the message
+  #failures = 0 // of loads, in a row
+  #refusals = 0 // of keys, in a row and without a click
+  #expired // the key that was refused last, until a load succeeds
+  #overdue // the timer that runs while the page may still renew the session unnoticed
+  #renewal = Promise.withResolvers() // gets true at the next successful load
+  #timer // of the next load
   #turn = 0 // of the newest request; answers to earlier ones are ignored
 
   constructor() {
@@ -345,6 +395,7 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
   connectedCallback() {
     elements.add(this)
     addEventListener('focus', this.#back)
+    addEventListener('pageshow', this.#back)
     document.addEventListener('visibilitychange', this.#back)
     this.#loadIn(0)
   }
@@ -352,6 +403,7 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
   disconnectedCallback() {
     elements.delete(this)
     removeEventListener('focus', this.#back)
+    removeEventListener('pageshow', this.#back)
     document.removeEventListener('visibilitychange', this.#back)
     clearTimeout(this.#timer)
     this.#turn++
@@ -362,10 +414,10 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
     if (this.isConnected) this.#loadIn(this.#refusals > 1 ? OFTEN : 0)
   }
 
-  // The person may have closed the other window. Its pages hide that from their opener.
-  #back = () => {
+  // The person may have closed the popup, whose pages hide that from their opener, or have gone back to this page.
+  #back = (event) => {
+    if (event.persisted === false) return // the first pageshow
     this.#returned = true
-    this.#refusals = 0
     this.#loadIn(200) // one request for several events
   }
 
@@ -375,41 +427,97 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
   }
 
   async #load() {
-    if (document.hidden || !this.isConnected) return
+    clearTimeout(this.#timer)
+    this.#timer = undefined
+    const isUnwatched = document.hidden && !this.#expired // A popup can cover a page whose action waits for a session.
+    if (isUnwatched || !this.isConnected) return
     const turn = ++this.#turn
     const session = this.getAttribute('session')
     if (!session) return this.#clear()
     try {
-      this.#attempt ??= brought
-      brought = undefined
       const next = await this.#confirm(session)
-      if (next) return location.replace(next)
-      const attempt = this.#attempt
-      const result = await this.#resultOf(attempt) // first, so that the list has the account of a success
-      const found = await this.#all('connections')
-      const more = found.allow.includes('connect') ? await this.#all('integrations') : []
+      if (next) {
+        leaving = true
+        return location.replace(next)
+      }
+      const results = await this.#results(session) // first, so that the list has the account of a success
+      const found = await this.#all(session, 'connections')
+      const more = found.allow.includes('connect') ? await this.#all(session, 'integrations') : []
       if (turn !== this.#turn) return
-      this.#refusals = 0
-      this.#session = session
-      this.#show(found, more)
-      if (result && attempt === this.#attempt) this.#report(attempt, result)
-      this.#reportForeignCode()
-      if (this.#waiting && this.#returned && !this.#outcome) this.#say('notYet')
-      this.#returned = false
+      this.#accept(session, found.owner)
+      this.#update(found, more, results)
     } catch (error) {
       if (turn !== this.#turn) return
-      this.#warn(error)
-      if (session !== this.#session) {
-        this.#clear() // they may be another customer's
-        this.#say('failed')
-      }
-      if (error.status === 401) {
-        this.#refusals++
-        return this.#tell('grantd-expired')
-      }
+      this.#loadFailed(session, error)
+      if (error.status === 401) return this.#expire(session)
     }
-    if (Date.now() > this.#attempt?.until) this.#waiting = false
-    this.#loadIn(this.#waiting || this.#hasCodeFor(session) ? OFTEN : SELDOM)
+    if (this.#timer) return // Something has asked for a load meanwhile.
+    const isWaiting = this.#attempts.some((attempt) => !attempt.announced && Date.now() < attempt.until)
+    const isRetry = this.#failures === 1 || this.#expired
+    this.#loadIn(isWaiting || isRetry || this.#hasCodeFor(session) ? OFTEN : SELDOM)
+  }
+
+  // #accept notes that a session works, so that waiting actions continue. Nothing carries over to another customer.
+  #accept(session, owner) {
+    if (session === this.#session) owner = this.#owner // Nodes of 1.4.0 do not name it.
+    if (this.#connections && owner !== this.#owner) {
+      this.#connections = this.#message = this.#draft = undefined
+      this.#attempts = []
+      for (const dialog of this.shadowRoot.querySelectorAll('dialog')) dialog.close()
+    }
+    this.#session = session
+    this.#owner = owner
+    this.#failures = this.#refusals = 0
+    clearTimeout(this.#overdue)
+    this.#expired = this.#overdue = this.#problem = undefined
+    this.#renewal.resolve(true)
+    this.#renewal = Promise.withResolvers()
+  }
+
+  // #loadFailed overlooks a single failure, unless the list may be another customer's.
+  #loadFailed(session, error) {
+    this.#warn(error)
+    this.#failures++
+    const isOtherSession = session !== this.#session
+    const problem = this.#problem
+    if (isOtherSession) this.#clear()
+    if (isOtherSession || this.#failures > 1 && error.status !== 401) this.#setProblem(problem ?? 'failed')
+  }
+
+  // #expire asks the page for a new session, once for each key. If none comes, a click asks again.
+  #expire(session, isClick) {
+    const isAsked = session === this.#expired && (this.#overdue || !isClick)
+    if (isAsked) return
+    this.#expired = session
+    this.#refusals = isClick ? 1 : this.#refusals + 1
+    this.#overdue ??= setTimeout(() => {
+      this.#overdue = undefined
+      this.#setProblem('sessionExpired')
+    }, RENEWAL)
+    if (session === this.getAttribute('session')) this.#tell('grantd-expired')
+  }
+
+  // #act sends the request of a click. If the session has expired, it sends it again with the same customer's next
+  // session. It calls onOverdue if the page is slow to renew the session.
+  async #act(method, path, body, onOverdue) {
+    const session = this.#session
+    const owner = this.#owner
+    try {
+      return await this.#call(session, method, path, body)
+    } catch (error) {
+      if (error.status !== 401) throw error
+      const isRenewed = session !== this.#session || await this.#awaitRenewal(session, onOverdue)
+      if (!isRenewed || owner !== this.#owner) throw error
+      return this.#call(this.#session, method, path, body)
+    }
+  }
+
+  async #awaitRenewal(session, onOverdue) {
+    const { promise, resolve } = Promise.withResolvers()
+    const timers = [setTimeout(() => onOverdue?.(), RENEWAL), setTimeout(resolve, TIMEOUT, false)]
+    this.#renewal.promise.then(resolve)
+    this.#expire(session, true)
+    return promise.finally(() => timers.forEach((timer) => clearTimeout(timer)))
   }
 
   #hasCodeFor(session) {
@@ -421,7 +529,7 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
     const mayConfirm = (element) => element.getAttribute('session') && element.#hasCodeFor(element.getAttribute('session'))
     if (!code || code === reported || [...elements].some(mayConfirm)) return
     reported = code
-    this.#conclude('notYet', [], this.#text('startAgain'))
+    this.#say('notYet', [], this.#text('startAgain'))
   }
 
   // #confirm confirms the link whose code the person has brought, and returns the URL at which they go on, if any.
@@ -429,7 +537,7 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
   async #confirm(session) {
     code = codeInURL() ?? code
     if (!this.#hasCodeFor(session)) return
-    const result = await this.#call('POST', 'links:confirm', { code }).catch((error) => {
+    const result = await this.#call(session, 'POST', 'links:confirm', { code }).catch((error) => {
       if (error.code === 'wrong_user') return { status: 'error', reason: error.code }
       if (![400, 404].includes(error.status)) throw error
       this.#warn(error)
@@ -440,30 +548,42 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
     if (!result) return
     code = undefined
     if (result.return_url) return result.return_url
-    this.#attempt = { ...this.#attempt, result }
+    this.#begin({ target: brought?.target, result })
   }
 
-  // #resultOf returns what has become of a link, if that is known.
-  async #resultOf(attempt) {
-    const ask = () => this.#call('GET', 'links/' + encodeURIComponent(attempt.id)).catch(() => {})
-    const isRecent = attempt?.id && Date.now() < attempt.until + GRACE
-    if (!attempt?.result) return isRecent ? ask() : undefined
-    // A return URL does not have the approval link, nor the person who was refused.
-    if (isRecent && attempt.result.status !== 'success') {
-      const { approval, signed_in_as } = await ask() ?? attempt.result
-      Object.assign(attempt.result, { approval, signed_in_as })
+  #begin(attempt) {
+    this.#attempts = [...this.#attempts, attempt].slice(-FOLLOWED)
+    this.#announced.clear()
+  }
+
+  // #results returns what has become of each attempt. A result is undefined if grantd does not say.
+  async #results(session) {
+    const ask = (attempt) => {
+      if (attempt.result) return attempt.result
+      const isOpen = attempt.id && (!attempt.said || isRecent(attempt))
+      return isOpen ? this.#call(session, 'GET', 'links/' + encodeURIComponent(attempt.id)).catch(() => {}) : undefined
     }
-    return attempt.result
+    const results = new Map(await Promise.all(this.#attempts.map(async (attempt) => [attempt, await ask(attempt)])))
+    const left = brought
+    const isAlone = elements.size === 1
+    if (!left || !isAlone && left.alert !== this.#isSet('alert')) return results
+    // Of several elements, the attempt belongs to one whose session can read its link.
+    const result = await ask(left)
+    if (!brought || leaving || !isAlone && !result) return results
+    brought = undefined
+    this.#attempts.unshift(left)
+    this.#returned = true
+    return results.set(left, result)
   }
 
-  async #all(what) {
+  async #all(session, what) {
     const found = []
     let page
     do {
-      page = await this.#call('GET', `${what}?limit=1000&cursor=${encodeURIComponent(page?.next_cursor ?? '')}`)
+      page = await this.#call(session, 'GET', `${what}?limit=1000&cursor=${encodeURIComponent(page?.next_cursor ?? '')}`)
       found.push(...page[what])
     } while (page.next_cursor)
-    return Object.assign(found, { allow: page.allow ?? [], pageConfirms: page.page_confirms })
+    return Object.assign(found, { allow: page.allow ?? [], pageConfirms: page.page_confirms, owner: `${page.tenant}/${page.user ?? ''}` })
   }
 
   // #server is the base of the calls' URLs.
@@ -471,12 +591,12 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
     return this.getAttribute('server')?.trim().replace(/\/*$/, '/') ?? import.meta.url
   }
 
-  async #call(method, path, body) {
+  async #call(session, method, path, body) {
     const answer = await fetch(new URL('v1/session/' + path, this.#server), {
       method,
-      headers: { Authorization: 'Bearer ' + this.getAttribute('session'), 'Accept-Language': this.#language, ...body && { 'Content-Type': 'application/json' } },
+      headers: { Authorization: 'Bearer ' + session, 'Accept-Language': this.#language, ...body && { 'Content-Type': 'application/json' } },
       body: body && JSON.stringify(body),
-      signal: AbortSignal.timeout(3e4),
+      signal: AbortSignal.timeout(TIMEOUT),
     })
     if (answer.status === 204) return
     const value = await answer.json()
@@ -508,14 +628,20 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
     return this.#text(text).split(/({name})/).flatMap((piece) => piece === '{name}' ? isolated(names) : piece)
   }
 
+  // #say shows what has become of an action.
   #say(text, about = [], ...more) {
-    this.#status.replaceChildren(...isolated(about), about.length ? ': ' : '', this.#text(text), more.length ? ' ' : '', ...more)
+    this.#message = [...isolated(about), about.length ? ': ' : '', this.#text(text), more.length ? ' ' : '', ...more]
+    this.#isBrief = false
+    if (!this.#problem) this.#status.replaceChildren(...this.#message)
   }
 
-  // #conclude says the outcome of an action.
-  #conclude(...message) {
-    this.#say(...message)
-    this.#outcome = this.#status.textContent
+  // #setProblem shows a problem, or else the message. Screen readers read each change, so it avoids needless ones.
+  #setProblem(problem) {
+    this.#problem = problem
+    const reload = problem === 'sessionExpired' ? [' ', part('button', 'button', { onclick: () => location.reload() }, this.#text('reload'))] : []
+    const nodes = problem ? [this.#text(problem), ...reload] : this.#message ?? []
+    const text = nodes.map((node) => node.textContent ?? node).join('')
+    if (text !== this.#status.textContent) this.#status.replaceChildren(...nodes)
   }
 
   // #signInAs returns the nodes that say whose account a connection is, if the person signs in to reconnect it.
@@ -531,73 +657,93 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
     console.warn(`grantd-connections: server "${this.#server}":`, error.message)
   }
 
+  // #failed says that the action with a label has failed. Waiting does not help against a refusal.
   #failed(error, label) {
     this.#warn(error)
     if (error.status === 404) return this.#loadIn(0) // the row is out of date
-    this.#conclude('failed', [label])
-    if (error.status === 401) this.#tell('grantd-expired')
+    const isRefusal = [400, 403].includes(error.status)
+    this.#say('failed', label ? [label] : [], ...isRefusal ? [this.#text('support')] : [])
   }
 
   #clear() {
-    this.#session = this.#drawn = undefined
-    this.#status.textContent = this.#search.value = ''
+    this.#drawn = this.#message = undefined
+    this.#search.value = ''
+    this.#setProblem(undefined)
     this.#question?.close()
     this.#fill([], [], [])
   }
 
-  #show(found, more) {
-    const before = this.#connections
+  // #update shows a new list and the results of the attempts, and then tells the page what has changed.
+  #update(found, more, results) {
+    const before = new Map(this.#connections?.map((c) => [c.account, conditionOf(c)]))
+    const changed = new Set(found.filter((c) => before.has(c.account) && before.get(c.account) !== conditionOf(c)))
     this.#connections = found
     this.#connectable = more
-    if (!this.#waiting && this.#status.textContent !== this.#outcome) this.#status.textContent = ''
     const data = JSON.stringify([found, found.map(needOf), more, found.allow, this.#language, this.getAttribute('heading-level')])
     if (data !== this.#drawn) this.#draw(found, more)
     this.#drawn = data
-    for (const c of found) {
-      const was = before?.find((o) => o.account === c.account)
-      const changed = was?.state !== c.state
-      const renewed = changed || was.credential_expires_at !== c.credential_expires_at || was.unusable && !c.unusable
-      const done = this.#asked.has(c.account) && c.state === 'active' && renewed
-      if (done) {
-        this.#asked.delete(c.account)
-        this.#waiting = false
-        if (this.#attempt?.account === c.account) this.#attempt = undefined
-        this.#question?.close()
-        this.#say('works', namesOf(c))
-      }
-      if (changed && (was || done)) this.#tell('grantd-change', c)
+    if (this.#isBrief) this.#message = undefined
+    this.#setProblem(undefined)
+    for (const attempt of this.#attempts.filter((attempt) => results.has(attempt))) {
+      const connected = this.#follow(attempt, results.get(attempt))
+      // The list can show a success before its link does.
+      if (connected && !attempt.announced && !this.#announced.has(connected.account)) changed.add(connected)
+      attempt.announced ||= Boolean(connected)
+      if (attempt.href && trip()?.id === attempt.id) trip(attempt)
+    }
+    this.#returned = false
+    this.#reportForeignCode()
+    for (const c of changed) {
+      this.#announced.add(c.account)
+      this.#tell('grantd-change', c)
     }
   }
 
-  // #report tells the person each new result of their link. After a failure they can try again in the link's own
-  // window, so only a success ends the attempt.
-  #report(attempt, { status, reason, account, approval, signed_in_as: refused }) {
-    const c = this.#connections.find((o) => o.account === account?.split('/')[1])
-    const lagging = status === 'success' && c?.state !== 'active'
-    const failure = ['pending', 'success'].includes(status) ? undefined : reason ?? status
-    const approvalText = approval?.reported_at ? 'approvalReported' : approval?.required ? 'approvalRequired' : undefined
-    const isKnown = failure === attempt.failure && approvalText === attempt.approvalText
-    if (lagging || status !== 'success' && isKnown) return
-    attempt.failure = failure
-    attempt.approvalText = approvalText
-    this.#question?.close()
-    if (attempt.href) trip(null)
-    if (status === 'pending') {
-      this.#outcome = undefined
-      this.#say('continueThere')
-    } else if (status === 'success') {
-      this.#attempt = undefined
-      this.#waiting = false
-      this.#conclude('works', namesOf(c))
-    } else if (reason === 'already_connected' && attempt.target) {
-      this.#offerForDuplicate(attempt.target, c)
-    } else if (reason === 'other_identity' && c) {
-      this.#offerAnotherTry(c, refused)
-    } else {
-      const text = approvalText ?? (status === 'denied' ? 'denied' : REASONS.get(reason) ?? 'errorCode')
-      const ask = approval && !approval.reported_at ? [part('button', 'button', { onclick: () => this.#offerApproval(approval) }, this.#text('askAdministrator'))] : []
-      this.#conclude('notYet', [], ...this.#phrase(text, [shorten(failure)]), ...ask)
+  // #follow tells the person what is new about an attempt, and returns the connection if it has succeeded. They can
+  // try again with the same link after a failure, so only a success is final.
+  #follow(attempt, result) {
+    const account = result?.account?.split('/')[1] ?? attempt.account
+    const c = this.#connections.find((o) => o.account === account)
+    const isActive = c?.state === 'active'
+    // Without a result, as for a link that grantd has forgotten, the account may still show a success.
+    const isSuccess = result ? result.status === 'success' : isActive && !attempt.wasActive
+    const isNewest = attempt === this.#attempts.at(-1)
+    if (isSuccess && isActive) { // A node's list can lag behind.
+      attempt.result = { status: 'success', account: '/' + account }
+      const text = c.missing_scopes ? 'partly' : 'works'
+      if (this.#isNews(attempt, text)) {
+        this.#say(text, namesOf(c))
+        this.#returned = false // from this popup, and not from a newer one
+      }
+      return c
     }
+    if (isSuccess || !isNewest || !result && attempt.said) return
+    if (result && result.status !== 'pending') {
+      this.#reportFailure(attempt, result, c)
+    } else if (this.#returned || attempt.said) {
+      const text = this.#returned || attempt.said === 'notYet' ? 'notYet' : 'continueThere'
+      if (this.#isNews(attempt, text)) this.#say(text)
+    }
+  }
+
+  // #isNews reports whether a message differs from the last one about an attempt, and then puts that one aside.
+  #isNews(attempt, said) {
+    if (said === attempt.said) return false
+    attempt.said = said
+    this.#question?.close()
+    return true
+  }
+
+  #reportFailure(attempt, { status, reason = status, approval, signed_in_as: refused }, c) {
+    const approvalText = approval?.reported_at ? 'approvalReported' : approval?.required ? 'approvalRequired' : undefined
+    if (!this.#isNews(attempt, `${reason} ${approvalText}`)) return
+    if (reason === 'already_connected' && attempt.target) return this.#offerForDuplicate(attempt.target, c)
+    if (reason === 'other_identity' && c) return this.#offerAnotherTry(c, refused)
+    const mayAsk = approval && !approval.reported_at
+    const texts = approvalText ? [approvalText] : textsFor(reason).filter((text) => !mayAsk || text !== 'startAgain')
+    const sentences = texts.flatMap((text, i) => [i ? ' ' : '', ...this.#phrase(text, [shorten(reason)])])
+    const ask = mayAsk ? [part('button', 'button', { onclick: () => this.#offerApproval(approval) }, this.#text('askAdministrator'))] : []
+    this.#say('notYet', [], ...sentences, ...ask)
   }
 
   // #offerApproval shows the link that the person forwards. Only secure pages can use the clipboard.
@@ -613,7 +759,7 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
   // has stopped working, they probably meant to reconnect it.
   #offerForDuplicate(target, existing) {
     const names = existing ? namesOf(existing) : []
-    this.#conclude('duplicate', names)
+    this.#say('duplicate', names)
     const choices = [['chooseAnother', { ...target, choose_account: true }]]
     const breaksExisting = this.#connectable.find((o) => o.integration === target.integration)?.ends_earlier_tokens
     if (target.integration && !breaksExisting) choices.unshift(['addAnyway', { ...target, on_duplicate: 'add' }])
@@ -623,7 +769,7 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
 
   #offerAnotherTry(c, refused) {
     const names = namesOf(c).filter((name) => name !== holderOf(c) || c.entered) // The advice has the holder.
-    this.#conclude('notYet', names, ...this.#signInAs(c))
+    this.#say('notYet', names, ...this.#signInAs(c))
     const signedInAs = refused && make('div', {}, ...this.#phrase('signedInAs', [shorten(refused)]))
     const content = [make('div', {}, ...isolated(names)), signedInAs, ...this.#signInAs(c), make('div', {}, this.#text('takingOver'))]
     this.#offer('otherAccount', content, [['tryAgain', { account: c.account, choose_account: true }]])
@@ -690,15 +836,17 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
     const name = names.join(', ')
     // In a user's session, the tenant's shared accounts can be seen but not changed.
     const changes = c.shared ? [] : ['rename', 'disconnect'].filter((action) => allow.includes(action))
+    const offersReconnect = (reconnectHelps(c) || c.incident || c.missing_scopes) && c.can_reconnect && !c.shared
     return this.#row(c, names, c.shared && this.#text('shared'), [
       this.#state(c, need),
-      (reconnectHelps(c) || c.incident) && c.can_reconnect && !c.shared && this.#button(need ? 'button main-button' : 'button', 'reconnect', name, (label) => this.#connect({ account: c.account }, label)),
+      offersReconnect && this.#button(need ? 'button main-button' : 'button', 'reconnect', name, (label) => this.#connect({ account: c.account }, label)),
       ...changes.length ? this.#menu(name, changes, (action, label) => this.#change(c, names, action, label)) : [],
     ])
   }
 
   #state(c, need) {
-    if (c.incident) return part('span', 'state retrying', {}, this.#text('retrying'))
+    if (c.incident) return part('span', 'state retrying', { className: 'state retrying remark' }, this.#text('retrying'))
+    if (c.missing_scopes && !need) return part('span', 'state missing', { className: 'state missing remark' }, ...this.#phrase('missing', firstNames(c.missing_scopes)))
     if (need === 'removed') return part('span', 'state', { className: 'state removed' }, ...this.#phrase(need, organisationNames(removedOf(c))))
     return part('span', 'state', {}, this.#text(need ?? 'works').replace('{date}', () => this.#date(c.credential_expires_at)))
   }
@@ -752,17 +900,23 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
   // #change renames or disconnects an account after the person has confirmed it.
   async #change(c, names, action, label) {
     const ends = action === 'disconnect'
-    const input = ends ? this.#text('accessEnds') : part('input', 'input', { value: c.account_name ?? '', maxLength: 80, dir: 'auto', ariaLabel: label })
+    const owner = this.#owner
+    const value = this.#draft?.account === c.account ? this.#draft.name : c.account_name ?? ''
+    const input = ends ? this.#text('accessEnds') : part('input', 'input', { value, maxLength: 80, dir: 'auto', ariaLabel: label })
     const dialog = this.#dialog([this.#text(action) + ': ', ...isolated(names)], [input], [part('button', 'button main-button', { value: 'yes' }, this.#text(action))])
     await new Promise((resolve) => { dialog.onclose = resolve })
     this.#focus(c.account, true)
+    this.#draft = undefined
     if (!dialog.returnValue) return
     try {
-      const renamed = await this.#call(ends ? 'DELETE' : 'PATCH', 'connections/' + encodeURIComponent(c.account), ends ? undefined : { name: input.value })
+      const renamed = await this.#act(ends ? 'DELETE' : 'PATCH', 'connections/' + encodeURIComponent(c.account), ends ? undefined : { name: input.value })
       await this.#load()
       this.#say(ends ? 'disconnected' : 'renamed', ends ? names : namesOf(renamed))
+      this.#isBrief = true
       if (ends) this.#tell('grantd-change', { ...c, state: 'disconnected' })
     } catch (error) {
+      if (owner !== this.#owner) return this.#failed(error) // without the names of the other customer's account
+      if (!ends) this.#draft = { account: c.account, name: input.value }
       this.#failed(error, label)
     }
   }
@@ -770,25 +924,29 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
   async #connect(target, label, choice) {
     // Browsers allow a new window only in the click itself. On a phone, or if they block it,
     // the person authorises in this window.
-    const popup = matchMedia('(pointer: coarse)').matches ? null : open('', '', 'popup,width=560,height=760')
-    try {
-      const link = await this.#link(target, { ...this.#options(target), ...choice }, popup ? undefined : location.href.split('#')[0])
-      const [tenant, account] = link.account.split('/')
-      this.#attempt = { id: link.id, target, account, until: Date.parse(link.expires_at) }
-      this.#outcome = undefined
-      if (!popup) {
-        trip(Object.assign(this.#attempt, { href: location.href, tenant }))
-        return location.assign(link.url)
-      }
-      popup.location = link.url
-      this.#returned = false
-      this.#waiting = true
-      this.#asked.add(account)
-      this.#say('continueThere', [], ...this.#signInAs(this.#connections.find((c) => c.account === target.account)))
-      this.#loadIn(OFTEN)
-    } catch (error) {
+    let popup = matchMedia('(pointer: coarse)').matches ? null : open('', '', 'popup,width=560,height=760')
+    const closePopup = () => { // An empty popup would cover the request to reload.
       popup?.close()
-      this.#failed(error, label)
+      popup = null
+    }
+    const owner = this.#owner
+    const existing = this.#connections.find((c) => c.account === target.account)
+    try {
+      const link = await this.#link({ ...target, ...this.#options(target), ...choice }, () => popup, closePopup)
+      const [tenant, account] = link.account.split('/')
+      const attempt = { id: link.id, target, account, wasActive: existing?.state === 'active', until: Date.parse(link.expires_at) }
+      this.#begin(attempt)
+      this.#returned = false
+      this.#loadIn(OFTEN)
+      if (popup) {
+        popup.location = link.url
+        return this.#say('continueThere', [], ...this.#signInAs(existing))
+      }
+      trip(Object.assign(attempt, { href: location.href, tenant, alert: this.#isSet('alert') }))
+      location.assign(link.url)
+    } catch (error) {
+      closePopup()
+      this.#failed(error, owner === this.#owner && label)
     }
   }
 
@@ -802,14 +960,17 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
     }
   }
 
-  // #link makes a link for a popup, or one that leads back to the given page. If the integration's return_origins
-  // lack that page, the person must come back by themselves.
-  async #link(target, options, back) {
+  // #link makes a link for a popup, or one that leads back to this page. If the integration's return_origins
+  // lack this page, the person must come back by themselves.
+  async #link(fields, hasPopup, onOverdue) {
     const confirms = this.#connections.pageConfirms // Nodes of 1.4.0 refuse that field, and never ask for it.
-    const create = (more) => this.#call('POST', 'links', { ...target, ...options, ...more, confirms })
-    if (!back) return create({ popup: true })
+    const create = (more) => this.#act('POST', 'links', { ...fields, ...more, confirms }, onOverdue)
+    if (hasPopup()) {
+      const link = await create({ popup: true })
+      if (hasPopup()) return link
+    }
     try {
-      return await create({ return_url: back })
+      return await create({ return_url: location.href.split('#')[0] })
     } catch (error) {
       if (error.status !== 400) throw error
       this.#warn(error)

@@ -159,7 +159,7 @@ func TestComponentInFrameworks(t *testing.T) {
 	if len(seen.Complaints)+len(seen.Faults)+seen.Overflow > 0 {
 		t.Errorf("complaints %q, faults %q, %d pixels too wide", seen.Complaints, seen.Faults, seen.Overflow)
 	}
-	if want := map[string]int{"plain": 1, "react18": 1, "react19": 1, "vue": 1}; !maps.Equal(seen.Changes, want) {
+	if want := map[string]int{"plain": 2, "react18": 1, "react19": 1, "vue": 1}; !maps.Equal(seen.Changes, want) { // plain also replaces a key
 		t.Errorf("the pages were told of changes %v, want %v", seen.Changes, want)
 	}
 	if logos := strings.Join(seen.Logos, " "); logos != "80 80 80 SP 80 SP" {
@@ -184,7 +184,7 @@ func TestComponentInFrameworks(t *testing.T) {
 		"other session": `0 This does not work at the moment.`,
 		"first session": `1`,
 		"no session":    `0`,
-		"renewed":       `1 Disconnect: CRM: This does not work at the moment.`,
+		"renewed":       `0 CRM: Disconnected`,
 		"gone":          `0`,
 		"down":          `1 Continue in the new window.`,
 		"first window":  `2 CRM: Connected`,
@@ -198,7 +198,7 @@ func TestComponentInFrameworks(t *testing.T) {
 		"own code":      `1 CRM: Connected`,
 		"wrong_user":    `1 Not connected yet. You are signed in here as a different user.`,
 		"not_confirmed": `1 Not connected yet. The time has run out.`,
-		"new_reason":    `1 Not connected yet. Error code: new_reason`,
+		"new_reason":    `1 Not connected yet. If this happens again, ask support. Error code: new_reason`,
 		"dead twin":     `Cancel|Add it anyway|Use another account|Reconnect`,
 		"one token":     `Cancel|Use another account`,
 		"in the window": `1 Continue in the new window.`,

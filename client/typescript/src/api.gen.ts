@@ -1223,6 +1223,8 @@ export type Connection = {
   /** The id of the incident that may still bring back an account in `needs_reauth`. While it is present, grantd retries by itself, and the customer need not reconnect yet. */
   incident?: string
   unusable?: Unusable
+  /** The scopes that were requested and that the person has not allowed. A reconnect asks for them again. The field is absent if there are none. */
+  missing_scopes?: Array<string>
   /** It is `true` in the session of a user for an account of the whole tenant, which that user cannot change. Otherwise it is absent. */
   shared?: boolean
   /** Whether a person can reconnect the account with a link. */
@@ -1245,6 +1247,10 @@ export type ConnectionEntry = {
 export type ConnectionList = {
   /** The accounts. */
   connections: Array<Connection>
+  /** The session's tenant. Compare it and `user` before you repeat a request with a renewed session. */
+  tenant?: string
+  /** The session's user, if it has one. */
+  user?: string
   /** What the session allows. */
   allow: Array<string>
   /** It is `true` if the session has a `page_url`, so that a request for a link needs `confirms`. Otherwise it is absent. */

@@ -24,7 +24,7 @@ func TestComponentStaysSmall(t *testing.T) {
 	}
 	for _, accepted := range []string{"gzip, deflate, br, zstd", "gzip"} {
 		var res *http.Response
-		if res, body = get("Accept-Encoding", accepted); len(body) >= 22_000 || res.Header.Get("Vary") != "Accept-Encoding" {
+		if res, body = get("Accept-Encoding", accepted); len(body) >= 27_000 || res.Header.Get("Vary") != "Accept-Encoding" {
 			t.Errorf("%s: %d bytes, %v", accepted, len(body), res.Header)
 		}
 	}

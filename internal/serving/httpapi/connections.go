@@ -40,7 +40,10 @@ func (a *api) listConnections(req *request) error {
 	if err != nil {
 		return err
 	}
-	list := wire.ConnectionList{Connections: make([]wire.Connection, len(found.Accounts)), Allow: listOf(req.allow), PageConfirms: req.pageURL != ""}
+	list := wire.ConnectionList{
+		Connections: make([]wire.Connection, len(found.Accounts)), Tenant: req.key.Tenant, User: req.key.User,
+		Allow: listOf(req.allow), PageConfirms: req.pageURL != "",
+	}
 	qualifiers := req.qualifiers()
 	for i := range found.Accounts {
 		list.Connections[i] = req.connectionOf(&found.Accounts[i], qualifiers)
@@ -63,7 +66,7 @@ func (req *request) connectionOf(account *model.AccountView, qualifiers connect.
 	c := wire.Connection{
 		Account: account.ID, AccountName: account.DisplayName, Provider: account.Provider, Name: account.Provider,
 		State: string(account.State), Reason: account.Reason, CanReconnect: account.Kind == model.KindOAuth2, CredentialExpiresAt: wire.At(account.Credential.AnnouncedExpiry),
-		Unusable: unusableOf(account.Unusable()),
+		Unusable: unusableOf(account.Unusable()), MissingScopes: connect.WithheldScopes(account),
 	}
 	if in, ok := req.a.Registry.Integrations.Integration(account.Integration); ok {
 		in = connect.Inherited(req.a.Registry.Integrations, in)

@@ -296,3 +296,14 @@ func TestSessionSeesOnlyTheNamesOfAProfile(t *testing.T) {
 		}
 	}
 }
+
+// The component compares these fields before it continues an action with a renewed session.
+func TestConnectionsNameWhoseSessionItIs(t *testing.T) {
+	w := apitest.NewWorld(t)
+	for spec, user := range map[string]string{`{"tenant":"acme"}`: "", `{"tenant":"acme","user":"bob"}`: "bob"} {
+		list := answerAs[wire.ConnectionList](t, w.Call("GET", "/v1/session/connections", session(w, t, apitest.AdminKey, spec), ""), http.StatusOK)
+		if list.Tenant != "acme" || list.User != user {
+			t.Errorf("the list of the session %s is for %q and %q", spec, list.Tenant, list.User)
+		}
+	}
+}

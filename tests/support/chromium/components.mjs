@@ -148,6 +148,7 @@ await page.evaluate(() => {
       return answer(201, { id: 'ln_1', account: 'acme/new' + ++day.links, expires_at: '2100-01-01' })
     }
     if (pathname.endsWith('/ln_1')) return day.result ? answer(200, day.result) : answer(404, { detail: 'Not found.' })
+    if (method === 'DELETE' && day.accounts.pop()) return answer(204)
     if (method !== 'GET' || !pathname.startsWith('/v1/')) return answer(404, { detail: 'Not found.' })
     return answer(200, { connections: day.accounts.map((account) => ({ account, name: day.name, state: 'active', ...day.special?.[account] })), integrations: [{ integration: 'crm', name: 'CRM', ...day.offer }], allow: ['connect', 'disconnect'] })
   }
