@@ -124,7 +124,8 @@ const (
 	MCPClientRegistered = "registered" // it was registered with the authorization server
 )
 
-// MCPServer describes what grantd has discovered about the integration's MCP server.
+// MCPServer describes what grantd has discovered about the integration's MCP server. The integration of a server
+// without OAuth has the field `mcp_url` instead.
 type MCPServer struct {
 	// The URL that the integration was given.
 	URL string `json:"url" format:"uri"`

@@ -17,7 +17,9 @@ import (
 type NewIntegration struct {
 	// The URL of an MCP server, in place of `provider`. The URL cannot have a query or a fragment. It
 	// must use https, unless the server is on the node's own machine. grantd discovers whatever the
-	// request does not set, and sets up an OAuth client.
+	// request does not set, and sets up an OAuth client. For a server that takes an API key, also set
+	// `connect_by` to `values`. For one that takes no credential, set `api_credential` to `none` as
+	// well.
 	MCPURL string `json:"mcp_url,omitempty" clean:"url" format:"uri" maxLength:"2048"`
 	// The provider's id in the catalogue, or `custom`.
 	Provider string `json:"provider,omitempty" clean:"word" minLength:"1"`

@@ -2230,7 +2230,7 @@ export type MCPMessage = {
   error?: Record<string, unknown>
 }
 
-/** What grantd has discovered about the integration's MCP server. */
+/** What grantd has discovered about the integration's MCP server. The integration of a server without OAuth has the field `mcp_url` instead. */
 export type MCPServer = {
   /** The URL that the integration was given. */
   url: string
@@ -2404,7 +2404,7 @@ export type NewExport = {
 
 /** An integration to store. It needs `provider` or `mcp_url`. Besides these fields, it can have any field of a catalogue entry, which then overrides the entry's value. With `null`, the integration does without the entry's value. Do not put secrets into such fields, because GET returns them. The read-only fields are accepted so that you can send back the answer of a GET. */
 export type NewIntegration = CatalogueOverrides & {
-  /** The URL of an MCP server, in place of `provider`. The URL cannot have a query or a fragment. It must use https, unless the server is on the node's own machine. grantd discovers whatever the request does not set, and sets up an OAuth client. */
+  /** The URL of an MCP server, in place of `provider`. The URL cannot have a query or a fragment. It must use https, unless the server is on the node's own machine. grantd discovers whatever the request does not set, and sets up an OAuth client. For a server that takes an API key, also set `connect_by` to `values`. For one that takes no credential, set `api_credential` to `none` as well. */
   mcp_url?: string
   /** The provider's id in the catalogue, or `custom`. */
   provider?: string

@@ -45,7 +45,8 @@ type Fields struct {
 	Replaces string `json:"replaces,omitempty" options:"answer"`
 	// The URL of an MCP server, in place of `provider`. The URL cannot have a query or a fragment. It must use
 	// https, unless the server is on the node's own machine. grantd discovers whatever the request does not
-	// set, and sets up an OAuth client.
+	// set, and sets up an OAuth client. For a server that takes an API key, also set `connect_by` to `values`. For one
+	// that takes no credential, set `api_credential` to `none` as well.
 	MCPURL string `json:"mcp_url" clean:"url" format:"uri" maxLength:"2048" options:"request"`
 	// The provider's id in the catalogue, or `custom`.
 	Provider string `json:"provider" clean:"word" minLength:"1" options:"always unlimited storedempty permanent"`
