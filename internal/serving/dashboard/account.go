@@ -29,6 +29,8 @@ type accountBody struct {
 
 	// Unrevoked is set for a disconnected account with a grant that may still be valid.
 	Unrevoked *unrevoked
+	// IsOrphan is set if the account's integration has been deleted.
+	IsOrphan bool
 	// IsLive is set if the page waits for a revocation.
 	IsLive bool
 
@@ -133,6 +135,9 @@ func (v *visit) showAccount(code int, link *madeLink) error {
 	if v.key.User != "" && a.User == "" { // a user cannot change a shared account
 		b.MayLink, b.MayWrite = false, false
 	}
+	if in.ID == "" {
+		b.MayLink, b.IsOrphan = false, true
+	}
 	if a.State == wire.StateDisconnected && revocationtext.RateAccount(a.Revocations) != rating.Good {
 		b.Unrevoked = v.unrevokedAt(map[string]string{a.Integration: a.Provider})
 		b.IsLive = isBeingRevoked(a) && v.r.Method == http.MethodGet
@@ -229,19 +234,35 @@ func (v *visit) checkAccount() error {
 // disconnectAccount answers POST …/disconnect: it asks once before it does so.
 func (v *visit) disconnectAccount() error {
 	name := v.accountName()
-	if v.r.PostForm.Get("sure") == "" {
-		shown := shownName{Name: name}
-		if a, err := v.api().Account(v.r.Context(), name); err == nil && generatedID.MatchString(a.ID) {
-			shown = v.nameAccount(a)
-			shown.Name += " from " + a.Integration // A holder can have accounts of several integrations.
-		}
-		v.subtitle = shown.ID
-		return v.show("sure", "Disconnect "+shown.Name+"?", disconnects(accountPath(name), name))
+	a, err := v.api().Account(v.r.Context(), name)
+	if err != nil {
+		return err
+	}
+	if !v.isConfirmed(grantsOf(a)) {
+		return v.askToDisconnect(a)
 	}
 	if _, err := v.api().Disconnect(v.r.Context(), name); err != nil {
 		return v.stay(err)
 	}
 	return v.back(accountPath(name), "")
+}
+
+func (v *visit) askToDisconnect(a wire.Account) error {
+	shown := shownName{Name: a.Name()}
+	if generatedID.MatchString(a.ID) {
+		shown = v.nameAccount(a)
+		shown.Name += " from " + a.Integration // A holder can have accounts of several integrations.
+	}
+	text := "The tokens are destroyed, and grantd asks the provider to revoke the grant. The customer must authorise again to connect anew."
+	if holder := whoseAccount(a).Holder; holder != "" {
+		text += " The account's holder is " + holder + "."
+	}
+	if log := connectionsOf(a.ConnectionLog); len(log) > 0 {
+		last := slices.MaxFunc(log, func(a, b connectionEntry) int { return a.At.Compare(b.At.Time) })
+		text += " Its last change was on " + dayAndTime(last.At) + ": " + last.Label + "."
+	}
+	v.subtitle = shown.ID
+	return v.ask("Disconnect "+shown.Name+"?", text, "Disconnect", accountPath(a.Name()))
 }
 
 // stay shows the account, and what did not work.

@@ -241,22 +241,6 @@ func (v *visit) integrationList() (all []wire.Integration, err error) {
 	}
 }
 
-// sureBody asks before something is deleted or revoked for good.
-type sureBody struct {
-	Text, Button string
-	Action       string // the address of the form
-	Accounts     []string
-	Back         string
-}
-
-// disconnects asks before accounts are disconnected, on a page below path.
-func disconnects(path string, names ...string) sureBody {
-	return sureBody{
-		Text:   "The tokens are destroyed, and grantd asks the provider to revoke the grant. The customer must authorise again to connect anew.",
-		Button: "Disconnect", Action: path + "/disconnect", Accounts: names, Back: path,
-	}
-}
-
 // stateObserved filters by accounts that another system refreshes, in whatever state they are.
 const stateObserved = "observed"
 

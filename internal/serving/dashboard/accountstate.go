@@ -109,7 +109,11 @@ func (a accountFacts) notActive() status {
 		return s
 	case wire.StateDisconnected:
 		grants := ofGivenUpGrants(a.Revocations)
-		text := strings.TrimSpace("Its credentials are destroyed. "+grants.Text) + " A new link connects the account again."
+		next := " A new link connects the account again."
+		if a.integration.ID == "" {
+			next = " Its integration has been deleted, so it cannot be reconnected."
+		}
+		text := strings.TrimSpace("Its credentials are destroyed. "+grants.Text) + next
 		return status{Look: rating.Worst(rating.Unknown, grants.Look), Title: "Disconnected", Text: text}
 	case wire.StatePending:
 		return status{Title: "Not connected yet", Text: "The customer has not connected it."}

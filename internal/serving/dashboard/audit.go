@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/client"
-	"github.com/grantd/grantd/internal/util/input/clean"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -68,8 +67,8 @@ func (auditBody) Deed(e wire.AuditEntry) string {
 	return deedOf(e.Request)
 }
 
-// ByNode reports whether a node has made an entry without a request.
-func (auditBody) ByNode(e wire.AuditEntry) bool { return nodeDeeds[e.Request] != "" }
+// Keyless names the caller of an entry that has no key, and is empty for other entries.
+func (auditBody) Keyless(e wire.AuditEntry) string { return keylessCaller(e) }
 
 // Object names what an entry concerns besides an account.
 func (b auditBody) Object(e wire.AuditEntry) string {
@@ -119,7 +118,7 @@ func (v *visit) audit() error {
 		return v.show("audit", "Audit log", b)
 	}
 	v.mayTakeLong("Audit log")
-	if b.AuditPage, err = v.api().SearchAudit(v.r.Context(), search); err != nil {
+	if b.AuditPage, err = v.searchAudit(search); err != nil {
 		return err
 	}
 	b.Since, b.Until, b.Away = wire.At(search.Since), wire.At(search.Until), v.nodesAway()
@@ -168,7 +167,7 @@ func (v *visit) readTime(filter url.Values, f field, zone *time.Location, into *
 	if !filter.Has(f.Name) {
 		return true
 	}
-	at, err := clean.TimeIn(filter.Get(f.Name), zone)
+	at, err := parseShownTime(filter.Get(f.Name), time.Now().In(zone))
 	if err != nil {
 		v.fault(f, "Write a time such as 2026-01-31 22:00.")
 		return false

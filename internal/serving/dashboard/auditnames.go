@@ -133,8 +133,45 @@ func (v *visit) callersNamed(b *auditBody, text string) (found []shownName, _ er
 		return onlyID(person), nil
 	case strings.HasSuffix(text, ")"): // A person without an address has their subject in parentheses.
 		return onlyID(wire.PersonPrefix + text), nil
-	case !strings.Contains(text, " "):
+	case !strings.Contains(text, " "), isKeylessCaller(text):
 		return onlyID(text), nil
 	}
 	return nil, nil
+}
+
+const customerCaller, nodeCaller = "A customer", "Node "
+
+// keylessCaller names the caller of an entry without a key. It is empty for other entries.
+func keylessCaller(e wire.AuditEntry) string {
+	switch {
+	case e.Key != "":
+		return ""
+	case e.Lost > 0, nodeDeeds[e.Request] != "":
+		return nodeCaller + e.Node
+	}
+	return customerCaller
+}
+
+func isKeylessCaller(text string) bool {
+	return strings.EqualFold(text, customerCaller) || strings.HasPrefix(text, nodeCaller)
+}
+
+// searchAudit also finds the entries of a caller without a key, for which the API has no filter. It reads a bounded
+// number of pages for them, so the result may be empty and still have a next page.
+func (v *visit) searchAudit(s client.AuditSearch) (page wire.AuditPage, err error) {
+	const mostPages = 20
+	caller := s.Key
+	if !isKeylessCaller(caller) {
+		return v.api().SearchAudit(v.r.Context(), s)
+	}
+	s.Key = ""
+	for range mostPages {
+		page, err = v.api().SearchAudit(v.r.Context(), s)
+		page.Entries = slices.DeleteFunc(page.Entries, func(e wire.AuditEntry) bool { return !strings.EqualFold(keylessCaller(e), caller) })
+		isComplete := page.Unread == 0 && page.FromReplica == 0 // Otherwise the person must see this page's warning.
+		if s.Cursor = page.NextCursor; err != nil || len(page.Entries) > 0 || s.Cursor == "" || !isComplete {
+			break
+		}
+	}
+	return page, err
 }

@@ -91,3 +91,11 @@ func TestAuditAPIAcceptsAnAccountWithItsTenant(t *testing.T) {
 		}
 	}
 }
+
+func TestAuditFilterFindsCallersWithoutAKey(t *testing.T) {
+	w := worldWithNamedEntries(t)
+	w.Audit.Record(audit.Entry{At: time.Now().Add(-time.Minute), Request: "rpc token", From: "192.0.2.14", Tenant: "acme", Account: "gh"})
+	p := w.SignIn(t, apitest.AdminKey)
+	p.Sees("/ui/audit?key=A+customer", "192.0.2.14")
+	p.SeesNot("/ui/audit?key=A+customer", "192.0.2.11")
+}

@@ -1,9 +1,13 @@
 package dashboard
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
+	"strings"
 	"time"
+
+	"github.com/grantd/grantd/internal/util/input/clean"
 )
 
 // period is a choice of the audit log's filter.
@@ -44,4 +48,27 @@ func zoneOf(text string) *time.Location {
 		sign, size = "−", -minutes
 	}
 	return time.FixedZone(fmt.Sprintf("UTC%s%02d:%02d", sign, size/60, size%60), minutes*60)
+}
+
+// parseShownTime reads a time as the pages show it, or in a form that [clean.TimeIn] knows. Without a zone it is in that
+// of now, and without a year it is the last such time.
+func parseShownTime(text string, now time.Time) (time.Time, error) {
+	local, offset, hasZone := strings.Cut(strings.ReplaceAll(text, "−", "-"), " UTC")
+	zone := now.Format("-07:00")
+	if hasZone {
+		zone = cmp.Or(offset, "+00:00")
+	}
+	for _, layout := range []string{"2 Jan 2006, 15:04", "2 Jan, 15:04:05", "2 Jan, 15:04"} {
+		t, err := time.Parse(layout+" -07:00", local+" "+zone)
+		if err != nil {
+			continue
+		}
+		if t.Year() == 0 {
+			if t = t.AddDate(now.Year(), 0, 0); t.After(now.AddDate(0, 0, 1)) {
+				t = t.AddDate(-1, 0, 0)
+			}
+		}
+		return t, nil
+	}
+	return clean.TimeIn(text, now.Location())
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"mime"
 	"net/http"
+	"net/url"
 	"strings"
 
 	"github.com/grantd/grantd/client"
@@ -18,6 +19,8 @@ type deletionBody struct {
 	wire.TenantDeletion
 	Receipt string     // its address
 	Left    *unrevoked // nil: all grants are revoked, or the deletion is not done
+	// Newcomers is the address of the accounts that have been connected under the id since; empty: there are none.
+	Newcomers string
 }
 
 // Status sums the deletion up.
@@ -112,6 +115,13 @@ func (v *visit) deletion() error {
 			providers[u.Integration] = u.Provider
 		}
 		b.Left = v.unrevokedAt(providers)
+	}
+	if last.Stage == wire.StageDone {
+		if found, _, err := v.collect(client.AccountFilter{Tenant: l.Tenant, User: l.User, Limit: 1}); err != nil {
+			v.incomplete(omission{Text: "It is not known whether accounts have been connected since."})
+		} else if len(found) > 0 {
+			b.Newcomers = "/ui/accounts?" + url.Values{"tenant": {l.Tenant}, "user": {l.User}}.Encode()
+		}
 	}
 	return v.show("deletion", "Offboarding of "+v.nameLeaver(l), b)
 }

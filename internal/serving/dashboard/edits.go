@@ -35,24 +35,46 @@ func (v *visit) editForm(name string, stored url.Values) editForm {
 // the changes into the request's form, and the caller shows that form again. It does not save the merged form, because
 // two changes that are each right can be wrong together, such as one person's client id and another's secret.
 func (v *visit) acceptEdit(name string, stored url.Values) bool {
-	form := v.r.PostForm
-	seen, _ := url.ParseQuery(form.Get(basisField)) // The dashboard has written it.
+	form, seen := v.r.PostForm, v.seenBasis()
 	if form.Has(versionField) {
 		seen.Set(versionField, hashOfField(form[versionField]))
 	}
 	v.unsaved = name
 	form.Set(basisField, basisOf(stored))
-	isCurrent := true
-	for field := range seen {
-		isCurrent = isCurrent && seen.Get(field) == hashOfField(stored[field])
-	}
-	if isCurrent {
+	if isCurrent(seen, stored) {
 		return true
 	}
 	v.code, v.faults = http.StatusConflict, mergeEdit(form, seen, stored)
 	v.wrong = "Nothing was saved, because somebody else or another tab has saved a change since you opened this form. " +
 		"The form now has that change and your input. Check it, and send it again."
 	return false
+}
+
+// seenBasis returns the basis in the request's form.
+func (v *visit) seenBasis() url.Values {
+	seen, _ := url.ParseQuery(v.r.PostForm.Get(basisField)) // The dashboard has written it.
+	return seen
+}
+
+func isCurrent(seen, stored url.Values) bool {
+	for field := range seen {
+		if seen.Get(field) != hashOfField(stored[field]) {
+			return false
+		}
+	}
+	return true
+}
+
+// changedInput returns the fields that the person has changed in an [editForm]. They include no secret, because a
+// basis has only the fields that show a stored value.
+func (v *visit) changedInput() map[string]string {
+	input, seen := map[string]string{}, v.seenBasis()
+	for field := range seen {
+		if typed := v.r.PostForm[field]; len(typed) > 0 && seen.Get(field) != hashOfField(typed) {
+			input[codeLabel(field)] = strings.Join(typed, "\n")
+		}
+	}
+	return input
 }
 
 // mergeEdit puts the stored values into the fields that the person has not changed. It returns a note for each

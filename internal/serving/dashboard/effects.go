@@ -9,9 +9,6 @@ import (
 // effectsOfDeleting returns the sentences that a confirmation adds about what else a deletion invalidates or leaves. Each
 // begins with a space. A failure does not prevent the deletion.
 func (v *visit) effectsOfDeleting(kind, id string) string {
-	if v.r.PostForm.Get("sure") != "" {
-		return ""
-	}
 	list, err := v.api().Effects(v.r.Context(), wire.PlannedChange{Kind: kind, ID: id, Action: wire.ChangeDelete})
 	if err != nil {
 		return " What else this ends or leaves is not known."

@@ -101,8 +101,8 @@ func (v *visit) releaseIntegration() error {
 	const warning = "grantd then refreshes all accounts of the integration, even if the provider refuses more tokens. " +
 		"If a snapshot, a clone or another program has used these refresh tokens, the provider can revoke their grants. " +
 		"Go on only if no newer copy of the data exists, and nothing else refreshes these accounts."
-	if sure, err := v.sure("Release the refreshes of "+in.ID+"?", warning, "Release", integrationPath(in.ID)); !sure {
-		return err
+	if !v.isConfirmed(url.Values{"held": {stamp(in.HeldAt)}}) {
+		return v.ask("Release the refreshes of "+in.ID+"?", warning, "Release", integrationPath(in.ID))
 	}
 	if _, err := v.api().ReleaseIntegration(v.r.Context(), in.ID); err != nil {
 		return err

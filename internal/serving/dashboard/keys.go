@@ -225,8 +225,15 @@ func filledLines(text string) (all []string) {
 // deleteKey answers POST /ui/keys/{id}/delete: it asks once before it does so.
 func (v *visit) deleteKey() error {
 	id := v.r.PathValue("id")
-	if v.r.PostForm.Get("sure") == "" {
-		return v.askToDeleteKey(id)
+	k, err := v.api().Key(v.r.Context(), id)
+	if client.CodeOf(err) == wire.CodeNotFound {
+		return &problem{http.StatusNotFound, "There is no such key. It may have been deleted already."}
+	}
+	if err != nil {
+		return err
+	}
+	if !v.isConfirmed(url.Values{"created": {stamp(k.CreatedAt)}, "rotations": {number(k.Version)}}) {
+		return v.askToDeleteKey(k)
 	}
 	if err := v.api().DeleteKey(v.r.Context(), id); err != nil {
 		v.refuse(err)
@@ -236,20 +243,11 @@ func (v *visit) deleteKey() error {
 }
 
 // askToDeleteKey says when the key was last used, so that a person notices if a program still needs it.
-func (v *visit) askToDeleteKey(id string) error {
-	k, err := v.api().Key(v.r.Context(), id)
-	if client.CodeOf(err) == wire.CodeNotFound {
-		return &problem{http.StatusNotFound, "There is no such key. It may have been deleted already."}
-	}
-	if err != nil {
-		return err
-	}
+func (v *visit) askToDeleteKey(k wire.Key) error {
 	use := "No use of this key is recorded."
 	if at := k.LastUsedAt; !at.IsZero() {
 		use = "This key was last used " + relative(min(time.Until(at.Time), -time.Second)) + "."
 	}
-	return v.show("sure", "Delete the key “"+keyName(k)+"”?", sureBody{
-		Text:   use + " Programs and people that use it, or a key that it has minted, lose access at once." + v.effectsOfDeleting(wire.SetupKeys, id),
-		Button: "Delete", Action: v.r.URL.Path, Back: "/ui/keys",
-	})
+	text := use + " Programs and people that use it, or a key that it has minted, lose access at once." + v.effectsOfDeleting(wire.SetupKeys, k.ID)
+	return v.ask("Delete the key “"+keyName(k)+"”?", text, "Delete", "/ui/keys")
 }

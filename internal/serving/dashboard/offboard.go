@@ -103,6 +103,10 @@ type offboardBody struct {
 	Earlier                       wire.TenantDeletion // under the same id; zero: there was none
 	Mark                          string              // of Earlier
 	Takeovers                     takeovers
+	// OffersWaiver is set if the counts may never be current, so that the person can agree to delete more than they show.
+	OffersWaiver bool
+
+	subject url.Values // see [visit.isAsShown]
 }
 
 // takeovers are the accounts of a user that another person has taken over, or may have.
@@ -134,66 +138,66 @@ func (takeovers) Doubt() string { return connectiontext.UnnamedHolder }
 // mostCounted is how many accounts of a leaver are read.
 const mostCounted = 100_000
 
-// hasUnconfirmedTakeover reports whether another person has taken over an account that the form does not confirm.
-func (v *visit) hasUnconfirmedTakeover(l leaver) (bool, error) {
-	if l.User == "" {
-		return false, nil
-	}
-	accounts, _, err := v.collect(client.AccountFilter{Tenant: l.Tenant, User: l.User, Limit: mostCounted})
-	isUnconfirmed := func(a wire.Account) bool { return !slices.Contains(v.r.PostForm["taken_over"], a.ID) }
-	return slices.ContainsFunc(takeoversOf(l, accounts).Certain, isUnconfirmed), err
-}
-
-// askToOffboard answers GET /ui/tenants/{tenant}/offboard.
-func (v *visit) askToOffboard() error {
-	l, last, err := v.leaver()
-	if err != nil {
-		return err
-	}
-	if last.Stage != "" && last.Stage != wire.StageDone {
-		return v.back(l.Path("deletion"), "")
-	}
+// survey reads what would be deleted.
+func (v *visit) survey(l leaver, last wire.TenantDeletion) (offboardBody, error) {
 	accounts, next, err := v.collect(client.AccountFilter{Tenant: l.Tenant, User: l.User, Limit: mostCounted})
 	if err != nil {
-		return err
+		return offboardBody{}, err
 	}
 	keys, err := v.keysWhere(l.Tenant, func(k wire.Key) bool { return l.User == "" || k.User == l.User })
-	if err != nil {
-		return err
-	}
 	b := offboardBody{leaver: l, Accounts: len(accounts), Users: len(usersOf(accounts)), Keys: len(keys), More: next != "", Earlier: last, Mark: markOf(last)}
-	b.Takeovers = takeoversOf(l, accounts)
+	b.Takeovers, b.subject = takeoversOf(l, accounts), grantsOf(accounts...)
+	b.OffersWaiver = b.More || v.r.PostForm.Has(waiverField)
 	for i := range accounts {
 		b.Active += rankOf(accounts[i].State == wire.StateActive)
 	}
-	return v.show("offboard", "Offboard "+v.nameLeaver(l)+"?", b)
+	b.subject["keys"] = nil
+	for _, k := range keys {
+		b.subject.Add("keys", k.ID)
+	}
+	v.basis = basisOf(b.subject)
+	return b, err
 }
 
-// offboard answers POST /ui/tenants/{tenant}/offboard.
+// waiverField is the box with which the person also deletes what the page has not counted.
+const waiverField = "including_new"
+
+func isUnderWay(d wire.TenantDeletion) bool { return d.Stage != "" && d.Stage != wire.StageDone }
+
+// offboard answers /ui/tenants/{tenant}/offboard. It asks first.
 func (v *visit) offboard() error {
 	l, last, err := v.leaver()
 	if err != nil {
 		return err
 	}
-	if typed := v.r.PostForm.Get("confirm"); typed != l.ID() && clean.Text(typed) != l.ID() {
-		v.code, v.wrong = http.StatusBadRequest, "Nothing was deleted."
-		v.faults = map[string]string{"confirm": "This is not the id. Upper and lower case matter."}
-		return v.askToOffboard()
-	}
-	// If there has been a deletion since the form was shown, the form is being sent a second time. It must not
-	// delete whoever has the id now.
-	if v.r.PostForm.Get("earlier") != markOf(last) {
+	if isUnderWay(last) {
 		return v.back(l.Path("deletion"), "")
 	}
-	switch isUnconfirmed, err := v.hasUnconfirmedTakeover(l); {
-	case err != nil:
+	b, err := v.survey(l, last)
+	if err != nil {
 		return err
-	case isUnconfirmed:
+	}
+	form := v.r.PostForm
+	isUnconfirmed := func(a wire.Account) bool { return !slices.Contains(form["taken_over"], a.ID) }
+	isRepeated := form.Get("earlier") != b.Mark // There has been a deletion since the form was shown.
+	switch typed := form.Get("confirm"); {
+	case v.r.Method != http.MethodPost:
+	case typed != l.ID() && clean.Text(typed) != l.ID():
+		v.code, v.wrong = http.StatusBadRequest, "Nothing was deleted."
+		v.faults = map[string]string{"confirm": "This is not the id. Upper and lower case matter."}
+	case isRepeated && b.Accounts+b.Keys == 0:
+		return v.back(l.Path("deletion"), "")
+	case isRepeated: // Somebody else has the id now.
+		v.noteChange()
+	case !form.Has(waiverField) && !v.isAsShown(b.subject):
+		b.OffersWaiver = true
+	case slices.ContainsFunc(b.Takeovers.Certain, isUnconfirmed):
 		v.code, v.wrong = http.StatusConflict, "Nothing was deleted. Confirm each account that another person has taken over."
-		return v.askToOffboard()
+	default:
+		if _, err := l.delete(v.r.Context(), v.api(), b.Mark != ""); err != nil {
+			return err
+		}
+		return v.back(l.Path("deletion"), "")
 	}
-	if _, err := l.delete(v.r.Context(), v.api(), markOf(last) != ""); err != nil {
-		return err
-	}
-	return v.back(l.Path("deletion"), "")
+	return v.show("offboard", "Offboard "+v.nameLeaver(l)+"?", b)
 }

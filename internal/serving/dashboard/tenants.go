@@ -16,7 +16,7 @@ var tenantRoutes = routes{
 	"GET /ui/tenants/{tenant}":           (*visit).tenant,
 	"GET /ui/tenants/{tenant}/users":     (*visit).users,
 	"POST /ui/tenants/{tenant}/name":     (*visit).renameTenant,
-	"GET /ui/tenants/{tenant}/offboard":  (*visit).askToOffboard,
+	"GET /ui/tenants/{tenant}/offboard":  (*visit).offboard,
 	"POST /ui/tenants/{tenant}/offboard": (*visit).offboard,
 	"GET /ui/tenants/{tenant}/deletion":  (*visit).deletion,
 	"GET /ui/tenants/{tenant}/receipt":   (*visit).receipt,

@@ -42,6 +42,8 @@ type visit struct {
 	code   int
 	// unsaved names the form whose input the page shows in place of the stored values. See [visit.editForm].
 	unsaved string
+	// basis is that of the question on the page. See [visit.isAsShown].
+	basis string
 	// upload is the file of a form that has one, see readUpload.
 	upload []byte
 	// acted is set when a form may have had an effect. result is the page of what the form has made, if that
@@ -184,7 +186,14 @@ func (v *visit) fail(err error) {
 	if title == "" {
 		title = "That did not work"
 	}
-	v.render(status, "problem", title, v.d.problemOf(v.r, status, text))
+	b := v.d.problemOf(v.r, status, text)
+	if status == http.StatusNotFound && v.r.PostForm.Has(basisField) {
+		b.Text, b.Input = "Nothing was changed, because this has been deleted since you opened the form.", v.changedInput()
+		if above := v.above(v.menu()); above != nil {
+			b.Next = &menuItem{Name: "Back to " + above.Name, Path: above.Path}
+		}
+	}
+	v.render(status, "problem", title, b)
 }
 
 // explain returns the status and the message for an error.

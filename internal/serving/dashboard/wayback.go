@@ -35,6 +35,8 @@ func (d *Dashboard) origin(r *http.Request) string {
 type problemBody struct {
 	Text string
 	Next *menuItem // nil: only the overview is offered
+	// Input is what the person has typed into a form that cannot be shown again, by the fields' labels.
+	Input map[string]string
 }
 
 // problemOf returns an error's text with the way on from there.

@@ -114,9 +114,9 @@ func (v *visit) saveWebhook() error {
 	if err != nil {
 		return err
 	}
-	isCurrent := v.acceptEdit("webhook", f.values())
+	isAccepted := v.acceptEdit("webhook", f.values())
 	f = v.typedWebhook(f)
-	if !isCurrent {
+	if !isAccepted {
 		return v.showWebhookForm(f)
 	}
 	saved, ok := v.putWebhook(f)

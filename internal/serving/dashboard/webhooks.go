@@ -140,18 +140,13 @@ func (v *visit) testWebhook() error {
 // hookPath returns the address of the page of the webhook that a request names.
 func (v *visit) hookPath() string { return hookPath(v.r.PathValue("tenant"), v.r.PathValue("id")) }
 
-// sure reports whether the person has confirmed the request. If not, it asks.
-func (v *visit) sure(title, text, button, back string) (bool, error) {
-	if v.r.PostForm.Get("sure") != "" {
-		return true, nil
-	}
-	return false, v.show("sure", title, sureBody{Text: text, Button: button, Action: v.r.URL.Path, Back: back})
-}
-
 // rotateWebhook answers POST …/rotate: it asks once before it does so. The new secret is only on
 // the page that answers.
 func (v *visit) rotateWebhook() error {
-	if v.r.PostForm.Get("sure") == "" {
+	switch isConfirmed, err := v.confirmedWebhook(); {
+	case err != nil:
+		return err
+	case !isConfirmed:
 		return v.show("webhooksecret", "Replace the secret of "+v.r.PathValue("id")+"?", v.hookPath())
 	}
 	hook, err := v.api().RotateWebhook(v.r.Context(), v.hook(), wire.Rotation{Overlap: v.r.PostForm.Get("overlap")})
@@ -166,8 +161,11 @@ func (v *visit) enableWebhook() error { return v.switchWebhook(true, "enabled") 
 
 // disableWebhook answers POST …/disable: it asks once before it does so.
 func (v *visit) disableWebhook() error {
-	if sure, err := v.sure("Disable the webhook "+v.r.PathValue("id")+"?", "It gets no event that happens until you enable it again.", "Disable", v.hookPath()); !sure {
+	switch isConfirmed, err := v.confirmedWebhook(); {
+	case err != nil:
 		return err
+	case !isConfirmed:
+		return v.ask("Disable the webhook "+v.r.PathValue("id")+"?", "It gets no event that happens until you enable it again.", "Disable", v.hookPath())
 	}
 	return v.switchWebhook(false, "disabled")
 }
@@ -186,10 +184,12 @@ func (v *visit) switchWebhook(enabled bool, done string) error {
 
 // deleteWebhook answers POST …/delete: it asks once before it does so.
 func (v *visit) deleteWebhook() error {
-	text := "Its deliveries are deleted, too, also those that were not sent yet." + v.effectsOfDeleting(wire.SetupWebhooks, v.hook().Name())
-	sure, err := v.sure("Delete the webhook "+v.r.PathValue("id")+"?", text, "Delete", v.hookPath())
-	if !sure {
+	switch isConfirmed, err := v.confirmedWebhook(); {
+	case err != nil:
 		return err
+	case !isConfirmed:
+		text := "Its deliveries are deleted, too, also those that were not sent yet." + v.effectsOfDeleting(wire.SetupWebhooks, v.hook().Name())
+		return v.ask("Delete the webhook "+v.r.PathValue("id")+"?", text, "Delete", v.hookPath())
 	}
 	if err := v.api().DeleteWebhook(v.r.Context(), v.hook()); err != nil {
 		return v.webhookRefused(err)
