@@ -11,6 +11,10 @@ type Status struct {
 	Verdict string `json:"verdict"`
 	// What needs an operator, the most urgent first.
 	Findings []Finding `json:"findings"`
+	// Failed revocations that raise no alert: those that have only just begun to fail, and those that a running node has
+	// given up in the last day. They do not affect `healthy`. The field is absent if there are none, or if the key's
+	// scope is limited.
+	Warnings []Finding `json:"warnings,omitempty"`
 	// Risks in how the installation is set up. They do not affect `healthy`. The field is absent if there are none,
 	// or if the key's scope is limited.
 	Advice []Advice `json:"advice,omitempty"`
@@ -23,7 +27,7 @@ type Status struct {
 	// The number of accounts of each integration, without disconnected ones.
 	Integrations []IntegrationStatus `json:"integrations"`
 	// For each integration, when the provider first issued a token to its OAuth client. An integration is left
-	// out if its client has not been used since it last changed.
+	// out if its client has not been used since it last changed, or if grantd has no request with which to check its keys.
 	AcceptedAt map[string]Time `json:"accepted_at,omitempty"`
 	// The state of each webhook that has recent or waiting deliveries. Only keys with the permission `admin`
 	// get this field.
@@ -144,4 +148,8 @@ type WebhookStatus struct {
 	Reason string `json:"reason,omitempty"`
 	// When the receiver last accepted a delivery, if the nodes remember one.
 	DeliveredAt Time `json:"delivered_at,omitzero"`
+	// When the last test message was sent to the present URL, if the nodes remember one.
+	TestedAt Time `json:"tested_at,omitzero"`
+	// Why that test failed. It is absent if the receiver accepted the message.
+	TestFailure string `json:"test_failure,omitempty"`
 }

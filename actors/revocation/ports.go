@@ -124,4 +124,6 @@ type Counters struct {
 	Revoked atomic.Int64
 	Failed  atomic.Int64
 	Spared  atomic.Int64 // not revoked, because another account holds the grant
+
+	RecentFailures RecentFailures
 }

@@ -93,6 +93,7 @@ func (r *Revoker) revokeNow(ctx context.Context, f *facts, d decision) error {
 		res.reason = v.Answer.Code
 		res.detail = "the provider did not take the revocation; the grant may live on there"
 		r.cfg.Counters.Failed.Add(1)
+		r.cfg.Counters.RecentFailures.add(v.Account.Integration, time.Now())
 		r.cfg.Logger.Warn("grant could not be revoked at the provider", "account", v.Account.Ref.String(), "integration", v.Account.Integration, "err", err)
 	}
 	return r.finish(ctx, f, res)

@@ -24,6 +24,14 @@ func (c *Contact) Fail(reason string, now time.Time) {
 // Succeed notes a success.
 func (c *Contact) Succeed(now time.Time) { *c = Contact{Worked: now} }
 
+// Last returns the time of the newest request.
+func (c *Contact) Last() time.Time {
+	if c.Failed.After(c.Worked) {
+		return c.Failed
+	}
+	return c.Worked
+}
+
 // recoveredAfter is how long after a failure a success elsewhere shows that the other side works
 // again. Requests that fail are repeated within this time, so that a node which alone cannot
 // reach the other side is still noticed.
@@ -91,11 +99,16 @@ type ReceiverHealth struct {
 	// DelayedSince is the first attempt of a delivery that has failed and whose next attempt is not
 	// soon; zero: there is none. Other deliveries may have waited longer.
 	DelayedSince time.Time `json:"delayed_since,omitzero"`
+	// Test has only the last test message. It is apart from Contact, because a failed test must raise no alert.
+	Test Contact `json:"test,omitzero"`
 }
 
 func (r *ReceiverHealth) add(other *ReceiverHealth) {
 	r.Pending += other.Pending
 	r.Parked += other.Parked
+	if other.Test.Last().After(r.Test.Last()) {
+		r.Test = other.Test
+	}
 	if since := other.DelayedSince; !since.IsZero() && (r.DelayedSince.IsZero() || since.Before(r.DelayedSince)) {
 		r.DelayedSince = since
 	}

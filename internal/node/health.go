@@ -141,6 +141,7 @@ func (core *Core) ownReport(context.Context, uint16, struct{}) (health.Report, e
 		return health.Report{}, err
 	}
 	r.RefreshErrors = core.metrics.RecentErrors(now)
+	r.RevocationsFailed = core.Actors.Counters().Revocations.RecentFailures.ByIntegration(now)
 	r.Calls = core.outages.Observations(now)
 	r.Providers, r.Receivers = core.providerHealth(), core.Webhooks.Receivers()
 	_, r.Parked, _ = core.Webhooks.Open()

@@ -33,7 +33,7 @@ type accountsBody struct {
 	Findings     []wire.Finding // about these accounts
 	Accounts     []wire.Account
 	Total        accountTotal
-	Batches      []shownBatch
+	Batches      []batchBody
 	Integrations []wire.Integration
 	First, Next  string       // addresses of other pages; empty: there is none
 	Query        template.URL // the filters, for the addresses of actions

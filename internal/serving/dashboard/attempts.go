@@ -1,6 +1,7 @@
 package dashboard
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"net/url"
@@ -22,6 +23,9 @@ type diagnosis struct {
 	field, button string
 	text          string
 }
+
+// noValidAnswer is also what the customer's page says.
+const noValidAnswer = "There was no valid answer from the provider."
 
 var diagnoses = []diagnosis{
 	{"invalid_client incorrect_client_credentials bad_client_secret invalid_client_secret integration_misconfigured http_401", "secret", "Correct the client secret",
@@ -51,9 +55,9 @@ var diagnoses = []diagnosis{
 	{reasons: "not_installed", text: "An administrator of the customer must install the app first."},
 	{reasons: model.CodeNotAdministrator, text: "The person who signed in does not administer the organisation in which the app is installed."},
 	{reasons: model.CodeAppLacksPermission, text: "Your app needs a further permission at the provider, to check that the person is an administrator."},
-	{reasons: "other_identity other_installation wrong_user", text: "The person who signed in is not the one whom the account or the installation belongs to."},
+	{reasons: "other_identity other_installation wrong_user", text: "The person who signed in is not the one whom the account or the installation belongs to, or is the right person in another organisation."},
 	{reasons: "already_connected", text: "Another account has the same account at the provider. The link's on_duplicate and the integration's on_transfer decide what happens then."},
-	{reasons: "not_chosen", text: "The person did not choose an organisation in time."},
+	{reasons: "not_chosen", text: "The person did not choose an organisation in time, or signed in again instead of choosing."},
 	{reasons: "not_confirmed", text: "Your application did not confirm the connection in time."},
 	{reasons: "wrong_browser", text: "The person came back from the provider in another browser, or their browser blocks cookies."},
 	{reasons: "flow_expired expired_token", text: "The person did not finish at the provider in time."},
@@ -65,7 +69,9 @@ var diagnoses = []diagnosis{
 	{reasons: "no_integration", text: "The integration had been deleted."},
 	{reasons: "identity_unavailable", text: "The provider did not say who the person is, or which organisations they can choose."},
 	{reasons: "grant_replaced", text: "A later consent of the same person or shop has invalidated the tokens."},
-	{reasons: "not_begun not_verified", text: "grantd could not ask the provider. The node's log says why."},
+	{reasons: "not_verified", text: noValidAnswer + " It may have shown a page about maintenance, or that of a firewall. The node's log has more."},
+	{reasons: "connection_lost html_answer answer_too_long", text: noValidAnswer + " The customer can try again later."},
+	{reasons: "not_begun", text: "grantd could not ask the provider. The node's log says why."},
 	{reasons: "interrupted not_stored not_opened", text: "grantd could not finish storing the account. The node's log says why."},
 }
 
@@ -88,7 +94,10 @@ func diagnose(reason string) diagnosis {
 			return d
 		}
 	}
-	return diagnosis{button: "Check the integration", text: "grantd got no token. Compare the integration's client, scopes and addresses with those at the provider."}
+	if strings.HasPrefix(reason, "http_5") {
+		return diagnosis{text: noValidAnswer}
+	}
+	return diagnosis{button: "Check the integration", text: cmp.Or(reasons[reason], "The provider gave grantd no access.") + " Compare the integration's settings with those at the provider."}
 }
 
 // attemptsTimeout is how long a page searches the events for failed attempts, unless its address has events=all.

@@ -136,18 +136,23 @@ func linksOf(results []batchResult) string {
 	return links.String()
 }
 
+// summariseItems returns the summary of a batch, and the results that it has so far, the worst first.
+func (v *visit) summariseItems(found batch.Batch, items []batch.Item, timeout time.Duration) (batchBody, []batchResult) {
+	results := slices.DeleteFunc(v.resultsOf(found, items, timeout), func(r batchResult) bool { return r.Outcome == "" })
+	slices.SortStableFunc(results, func(a, b batchResult) int { return rating.Compare(b.Look, a.Look) })
+	b := batchBody{shownBatch: shownBatch{found}, Counts: countResults(results)}
+	b.Finished = len(results)
+	b.Summary = summariseBatch(b.shownBatch, results)
+	return b, results
+}
+
 // batch answers GET /ui/batches/{id}.
 func (v *visit) batch() error {
 	found, items, err := v.loadBatch()
 	if err != nil {
 		return err
 	}
-	results := v.resultsOf(found, items, revocationsTimeout)
-	results = slices.DeleteFunc(results, func(r batchResult) bool { return r.Outcome == "" })
-	slices.SortStableFunc(results, func(a, b batchResult) int { return rating.Compare(b.Look, a.Look) })
-	b := batchBody{shownBatch: shownBatch{found}, Counts: countResults(results)}
-	b.Finished = len(results)
-	b.Summary = summariseBatch(b.shownBatch, results)
+	b, results := v.summariseItems(found, items, revocationsTimeout)
 	if found.Active() {
 		v.w.Header().Set("Refresh", "2")
 	} else {
@@ -227,11 +232,17 @@ func (v *visit) toBatch(id string) error {
 }
 
 // recentBatches returns the session's newest batches, and all that are not finished.
-func (v *visit) recentBatches() (recent []shownBatch, _ error) {
+func (v *visit) recentBatches() (recent []batchBody, _ error) {
+	const timeout = 200 * time.Millisecond // for the revocations of each batch
 	all, err := v.d.Batches.List(v.batchOwner())
 	for i, b := range all {
 		if i < 3 || b.Active() || b.Resumable() {
-			recent = append(recent, shownBatch{b})
+			items, err := v.d.Batches.Items(v.batchOwner(), b)
+			if err != nil {
+				return nil, batchProblem(err)
+			}
+			summary, _ := v.summariseItems(b, items, timeout)
+			recent = append(recent, summary)
 		}
 	}
 	return recent, err

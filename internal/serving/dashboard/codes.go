@@ -113,11 +113,14 @@ func knownReason(code string) string {
 	return linkEndings[code]
 }
 
-// explainReason returns the sentence for a reason. That of a failed request begins with its class, as in
-// transient:server_error.
+// codeIn returns the code in a reason. That of a failed request begins with its class, as in transient:server_error.
+func codeIn(reason string) string {
+	return strings.TrimSpace(reason[strings.LastIndexByte(reason, ':')+1:])
+}
+
+// explainReason returns the sentence for a reason.
 func explainReason(reason string) string {
-	code := reason[strings.LastIndexByte(reason, ':')+1:]
-	return cmp.Or(knownReason(code), "grantd has no explanation for this code. The provider's documentation may have one.")
+	return cmp.Or(knownReason(codeIn(reason)), "grantd has no explanation for this code. The provider's documentation may have one.")
 }
 
 // explainLine explains the reason in a line of a history. Some codes, such as invalid_grant, mean something else

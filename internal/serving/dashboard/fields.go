@@ -133,6 +133,14 @@ func refusalMessage(e *client.Error) string {
 	if e.Incident != "" {
 		return inIncidentMessage
 	}
+	isFailedRequest := strings.Contains(e.Reason, ":") && knownReason(codeIn(e.Reason)) != ""
+	if e.Code == wire.CodeProviderUnavailable && isFailedRequest {
+		next := "grantd tries again by itself."
+		if e.Cause != "" && e.Cause != wire.CauseBackoff {
+			next = sentence(waittext.Refusal(e.Problem, e.RetryAfter))
+		}
+		return "The last request to the provider failed with " + codeIn(e.Reason) + ". " + explainReason(e.Reason) + " " + next
+	}
 	text, ok := refusals[e.Code]
 	if e.Code == wire.CodeProviderUnavailable && e.Cause != "" {
 		text = sentence(waittext.Refusal(e.Problem, e.RetryAfter))

@@ -51,6 +51,7 @@ var wordings = map[string]func(evidence) finding{
 	"calls":         callsFinding,
 	"revocations":   revocationsFinding,
 	"incident":      incidentFinding,
+	"refreshes":     refreshesFinding, // See [visit.failingRefreshes].
 	"slow_provider": slowProviderFinding,
 	"late":          lateFinding,
 	"needs_reauth":  reauthFinding,

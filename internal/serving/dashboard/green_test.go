@@ -157,7 +157,7 @@ func TestOnlyARevokedGrantIsGreen(t *testing.T) {
 				if isSuccess := strings.Contains(p.Get(to+"/results.csv").Body.String(), "succeeded"); isSuccess != (c.want == rating.Good) {
 					t.Errorf("the export reports a success: %v", isSuccess)
 				}
-				p.SeesNot("/ui/accounts", `<li class="good">`)
+				p.Sees("/ui/accounts", `<li class="`+string(c.want)+`"><div class="grow"><a href="`+to)
 
 				finishDeletion(t, w, "", func(j *jobs.Job) {
 					j.Grants, j.OtherGrants = map[model.GrantOutcome]int{model.GrantRevoked: 1}, c.others

@@ -17,7 +17,7 @@ func (v *visit) integrations() error {
 	if err != nil {
 		return err
 	}
-	st, err := v.health()
+	st, err := v.healthWithWarnings("")
 	if err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (v *visit) integration() error {
 	if err != nil {
 		return err
 	}
-	st, err := v.health()
+	st, err := v.healthWithWarnings(v.r.PathValue("id"))
 	if err != nil {
 		return err
 	}

@@ -54,7 +54,7 @@ func (w way) stoppage(in wire.Integration) (_ status, isStopped bool) {
 
 // findingMarks are the marks of findings in lists of integrations.
 var findingMarks = map[string]string{
-	"provider": "fails for some", "incident": "incident", "calls": "calls fail", "late": "late", "revocations": "revocations delayed",
+	"provider": "fails for some", "incident": "incident", "calls": "calls fail", "late": "late", "revocations": "not revoked", "refreshes": "refreshes fail",
 	"client_secret": "secret is due", "slow_provider": "slow",
 }
 
@@ -108,6 +108,11 @@ func ofAccounts(n wire.IntegrationStatus) status {
 func (w way) acceptance(in wire.Integration, st wire.Status) status {
 	accepted, ok := st.AcceptedAt[in.ID]
 	switch n := accountsOf(st, in.ID); {
+	case w.isUnchecked:
+		return status{
+			Untried: n.Active+n.NeedsReauth == 0, Mark: "not checked", Title: "Keys are not checked",
+			Text: "grantd stores whatever a customer enters, because the integration has no request with which to test it. The setting facts_request names one.",
+		}
 	case ok:
 		return status{Look: rating.Good, Mark: "working", Title: "Working", Text: "The provider accepts " + w.subject + " since " + dayAndTime(accepted) + "."}
 	case n.Active+n.NeedsReauth == 0:

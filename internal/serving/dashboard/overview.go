@@ -78,7 +78,7 @@ func (v *visit) overview() error {
 	if !v.can(wire.PermAccountsRead) {
 		return v.show("overview", "Overview", nil)
 	}
-	st, err := v.health()
+	st, err := v.healthWithWarnings("")
 	if err != nil {
 		return err
 	}
@@ -111,7 +111,7 @@ func (v *visit) overview() error {
 	b.Integrations, b.Scale = integrationRows(st, known, statuses, recent)
 	b.AllIntegrations = max(len(known), len(st.Integrations))
 
-	found := append(v.findings(st, withExpiring(st)), unreported(st, statuses)...)
+	found := slices.Concat(v.findings(st, withExpiring(st)), unreported(st, statuses), unreportedWebhooks(st))
 	urgentFirst(found)
 	b.Findings = first(found, findingsAtOnce)
 	b.Further = found[len(b.Findings):]

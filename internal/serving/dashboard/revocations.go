@@ -47,6 +47,9 @@ func ofGivenUpGrants(r *wire.AccountRevocations) status {
 	}
 	if r.Last != nil {
 		s.Text = sentence(revocationtext.Outcome(*r.Last))
+		if r.Last.Outcome == wire.GrantPending && r.Last.Reason != "" { // The text is then only the cause.
+			s.Text = "The grant is not revoked yet. " + s.Text + " grantd retries the revocation by itself."
+		}
 	}
 	if revocationtext.RateOthers(r.OtherGrants) != rating.Good {
 		s.Text += " An earlier grant of the account may still be valid."
@@ -96,6 +99,9 @@ func (b deletionBody) Delayed() (all []finding) {
 
 func revocationsFinding(e evidence) finding {
 	f := finding{Look: rating.Warning, Title: "Grants of " + e.Integration + " are not revoked yet", Cause: sentence(e.Text), Since: e.Since}
+	if e.Condition == wire.GrantRefused {
+		f.Title = "A revocation of " + e.Integration + " has failed"
+	}
 	if e.Condition == wire.MisconfiguredClient {
 		f.Cause += " Storing a corrected client secret resumes the revocations."
 		return e.integrationFinding(f, button{Name: "Replace the secret", Path: "/edit#secret", Main: true})

@@ -9,6 +9,7 @@ import (
 
 	"github.com/grantd/grantd/internal/operations/display/rating"
 	"github.com/grantd/grantd/internal/operations/display/statustext"
+	"github.com/grantd/grantd/internal/util/time/instant"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -76,31 +77,41 @@ func about(st wire.Status, integration string, checks ...string) []wire.Finding 
 
 // ofWebhook says how an endpoint is. How deliveries go is only known if there were some.
 func ofWebhook(w wire.Webhook, st wire.Status) status {
-	i := slices.IndexFunc(st.Webhooks, func(s wire.WebhookStatus) bool { return s.ID == w.ID && s.Tenant == w.Tenant })
-	var now wire.WebhookStatus
-	if i >= 0 {
-		now = st.Webhooks[i]
-	}
-	wait := ""
-	if now.Pending > 0 {
-		wait = fmt.Sprintf("%d waiting", now.Pending)
-	}
-	if now.Parked > 0 {
-		wait = joined(wait, fmt.Sprintf("%d parked", now.Parked))
-	}
+	now := deliveryCounts(w, st)
+	s := ofReceiver(now)
 	switch {
 	case !w.Enabled && w.Reason != "":
-		return status{Look: rating.Bad, Title: joined("Disabled", wait), Text: "grantd disabled it: " + w.Reason + ". Correct the URL and enable it, or delete it."}
+		s = status{Look: rating.Bad, Title: "Disabled", Text: "grantd disabled it: " + w.Reason + ". Correct the URL and enable it, or delete it."}
 	case !w.Enabled:
-		return status{Title: joined("Disabled", wait), Text: "It gets nothing."}
-	case !now.FailingSince.IsZero():
-		return status{Look: rating.Bad, Title: joined("Failing since "+sinceWhen(now.FailingSince), wait), Text: now.Reason}
-	case now.Parked > 0:
-		return status{Look: rating.Warning, Title: "Enabled, " + wait, Text: "Parked deliveries are sent again only when you say so."}
-	case !now.DeliveredAt.IsZero():
-		return status{Look: rating.Good, Title: joined("Working", wait), Text: "The last delivery arrived at " + sinceWhen(now.DeliveredAt) + "."}
+		s = status{Title: "Disabled", Text: "It gets nothing."}
+	case s.Look == rating.Good && w.UpdatedAt.After(instant.Max(now.DeliveredAt.Time, now.TestedAt.Time)):
+		s = status{Title: "Enabled", Text: "Nothing was sent since it was changed. Send a test to see whether it works."}
 	}
-	return status{Title: joined("Enabled", wait), Text: "Nothing was sent lately. Send a test to see whether it works."}
+	if now.Pending > 0 {
+		s.Title += fmt.Sprintf(", %d waiting", now.Pending)
+	}
+	if now.Parked > 0 {
+		s.Title += fmt.Sprintf(", %d parked", now.Parked)
+	}
+	return s
+}
+
+// ofReceiver says how the messages to an enabled webhook go.
+func ofReceiver(now wire.WebhookStatus) status {
+	isTestLast := now.TestedAt.After(now.DeliveredAt.Time)
+	switch {
+	case !now.FailingSince.IsZero():
+		return status{Look: rating.Bad, Title: "Failing since " + sinceWhen(now.FailingSince), Text: now.Reason}
+	case isTestLast && now.TestFailure != "":
+		return status{Look: rating.Bad, Title: "The last test failed", Text: "That was at " + sinceWhen(now.TestedAt) + " (" + now.TestFailure + "), and nothing has arrived since."}
+	case now.Parked > 0:
+		return status{Look: rating.Warning, Title: "Enabled", Text: "Parked deliveries are sent again only when you say so."}
+	case isTestLast:
+		return status{Look: rating.Good, Title: "Working", Text: "A test message arrived at " + sinceWhen(now.TestedAt) + "."}
+	case !now.DeliveredAt.IsZero():
+		return status{Look: rating.Good, Title: "Working", Text: "The last delivery arrived at " + sinceWhen(now.DeliveredAt) + "."}
+	}
+	return status{Title: "Enabled", Text: "Nothing was sent lately. Send a test to see whether it works."}
 }
 
 // sinceWhen names a time of the last hours by the clock, and others with their day.
@@ -109,13 +120,6 @@ func sinceWhen(t wire.Time) string {
 		return t.UTC().Format("15:04 UTC")
 	}
 	return t.UTC().Format("2 Jan, 15:04 UTC")
-}
-
-func joined(a, b string) string {
-	if a == "" || b == "" {
-		return a + b
-	}
-	return a + ", " + b
 }
 
 // ofAll says whether all is well with a cluster and some further parts. Its Title is empty if there are findings.

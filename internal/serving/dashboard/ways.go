@@ -20,6 +20,8 @@ type way struct {
 	Client bool
 	// stored is set if the accounts have no tokens.
 	stored bool
+	// isUnchecked is set if grantd has no request with which to try such a credential.
+	isUnchecked bool
 	// subject is what the provider accepts or refuses.
 	subject string
 }
@@ -71,7 +73,9 @@ func wayOf(in wire.Integration, entry wire.Provider) way {
 	case by == "consent" && in.MCP == nil && entry.TokenURL != "" && entry.AuthorizationURL == "" && entry.Issuer == "":
 		by = byMachine
 	}
-	return cmp.Or(ways[by], ways["consent"])
+	w := cmp.Or(ways[by], ways["consent"])
+	w.isUnchecked = w.stored && entry.FactsRequest == nil
+	return w
 }
 
 // pauseMessage says what a pause means for the accounts.

@@ -11,6 +11,7 @@ import (
 	"github.com/grantd/grantd/internal/activity/events/delivery"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/operations/monitoring/health"
+	"github.com/grantd/grantd/internal/providers/catalog"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -47,6 +48,7 @@ func (a *api) status(req *request) error {
 	for _, advice := range health.Advise(facts) {
 		st.Advice = append(st.Advice, wire.Advice{Check: advice.Name, Text: advice.Text, Do: advice.Do})
 	}
+	st.Warnings = wireFindings(health.Warnings(facts))
 	st.NeedsReauthByHour, st.Webhooks = facts.NeedsReauthByHour(), req.webhookStatus(&facts)
 	st.AcceptedAt = req.acceptedAt(req.key.SeesIntegration)
 	st.Suggestions = append(st.Suggestions, req.scopeSuggestions()...)
@@ -86,7 +88,7 @@ func (req *request) webhookStatus(facts *health.Facts) (all []wire.WebhookStatus
 		tenant, id := delivery.SplitEndpointID(name)
 		all = append(all, wire.WebhookStatus{
 			ID: id, Tenant: cmp.Or(tenant, wire.All), Pending: r.Pending, Parked: r.Parked, FailingSince: wire.At(r.Contact.FailingSince), Reason: r.Contact.Reason,
-			DeliveredAt: wire.At(r.Contact.Worked),
+			DeliveredAt: wire.At(r.Contact.Worked), TestedAt: wire.At(r.Test.Last()), TestFailure: r.Test.Reason,
 		})
 	}
 	return all
@@ -119,7 +121,8 @@ func (a *api) ownStatus(req *request) error {
 func (req *request) acceptedAt(sees func(integration string) bool) map[string]wire.Time {
 	all := make(map[string]wire.Time)
 	for _, in := range req.a.Registry.Integrations.Serving(req.key.Tenant) {
-		if !in.AcceptedAt.IsZero() && sees(in.ID) {
+		isNeverAsked := in.Entry.ConnectBy == catalog.ByValues && in.Entry.FactsRequest == nil // A connect then proves nothing.
+		if !in.AcceptedAt.IsZero() && !isNeverAsked && sees(in.ID) {
 			all[in.ID] = wire.At(in.AcceptedAt)
 		}
 	}
@@ -160,20 +163,25 @@ func (a *api) own(req *request) (own health.Own, more bool, err error) {
 	return own, true, nil
 }
 
+func wireFindings(found []health.Finding) []wire.Finding {
+	all := make([]wire.Finding, len(found))
+	for i, f := range found {
+		all[i] = wire.Finding{Check: f.Check, Text: f.Text, Do: f.Do, Integration: f.Integration, Tenant: f.Tenant, Since: wire.At(f.Since), Reason: f.Reason, Condition: f.Condition, Incident: f.Incident}
+		if tenant, id := delivery.SplitEndpointID(f.Webhook); id != "" {
+			all[i].Webhook, all[i].Tenant = id, cmp.Or(tenant, wire.All)
+		}
+	}
+	return all
+}
+
 // statusOf completes a status.
 func statusOf(st wire.Status, tallies map[string]health.Tally, found []health.Finding) wire.Status {
 	var all health.Tally
-	st.Integrations, st.Findings = []wire.IntegrationStatus{}, make([]wire.Finding, len(found))
+	st.Integrations, st.Findings = []wire.IntegrationStatus{}, wireFindings(found)
 	for _, id := range slices.Sorted(maps.Keys(tallies)) {
 		if t := tallies[id]; id != "" {
 			st.Integrations = append(st.Integrations, wire.IntegrationStatus{ID: id, Active: t.Active, NeedsReauth: t.NeedsReauth, Expiring: t.Expiring, Unusable: t.Unusable, Resting: t.Resting})
 			all.Active, all.NeedsReauth = all.Active+t.Active, all.NeedsReauth+t.NeedsReauth
-		}
-	}
-	for i, f := range found {
-		st.Findings[i] = wire.Finding{Check: f.Check, Text: f.Text, Do: f.Do, Integration: f.Integration, Tenant: f.Tenant, Since: wire.At(f.Since), Reason: f.Reason, Condition: f.Condition, Incident: f.Incident}
-		if tenant, id := delivery.SplitEndpointID(f.Webhook); id != "" {
-			st.Findings[i].Webhook, st.Findings[i].Tenant = id, cmp.Or(tenant, wire.All)
 		}
 	}
 	st.Healthy, st.Verdict = len(found) == 0, fmt.Sprintf("%d of %d accounts need reauth", all.NeedsReauth, all.Total())

@@ -52,6 +52,7 @@ type Dispatcher struct {
 
 	mu      sync.Mutex
 	groups  map[uint16]*group
+	tests   map[string]testResult // by endpoint
 	stopped bool
 }
 
@@ -65,7 +66,7 @@ func New(c Config) *Dispatcher {
 	}
 	return &Dispatcher{
 		registry: c.Registry, profiles: c.Profiles, policy: p, log: c.Logger, begin: c.Begin, permits: newPermits(p.Concurrency), groups: make(map[uint16]*group),
-		sender: sender{transport: c.Transport, agent: c.Agent, timeout: p.Timeout},
+		tests: make(map[string]testResult), sender: sender{transport: c.Transport, agent: c.Agent, timeout: p.Timeout},
 	}
 }
 
@@ -176,6 +177,7 @@ func (d *Dispatcher) Test(ctx context.Context, id, messageID string) (Attempt, e
 	if !ok {
 		return a, context.Cause(ctx)
 	}
+	d.noteTest(id, e.URL, &a)
 	return a, nil
 }
 

@@ -16,11 +16,40 @@ func (d *Dispatcher) Receivers() map[string]model.ReceiverHealth {
 	d.mu.Lock()
 	groups := slices.Collect(maps.Values(d.groups))
 	d.mu.Unlock()
-	var parts []map[string]model.ReceiverHealth
+	parts := []map[string]model.ReceiverHealth{d.lastTests()}
 	for _, g := range groups {
 		parts = append(parts, g.withDelays())
 	}
 	return model.JoinByID(parts)
+}
+
+// testResult is the result of the last test message to an endpoint, which then had this URL.
+type testResult struct {
+	url     string
+	contact model.Contact
+}
+
+func (d *Dispatcher) noteTest(id, url string, a *Attempt) {
+	result := testResult{url: url}
+	noteAttempt(&result.contact, a, time.Now())
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.tests[id] = result
+}
+
+// lastTests returns the results of the tests, and forgets those of endpoints that were deleted or have moved.
+func (d *Dispatcher) lastTests() map[string]model.ReceiverHealth {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	all := make(map[string]model.ReceiverHealth)
+	for id, result := range d.tests {
+		if e, ok := d.registry.Endpoint(id); ok && e.URL == result.url {
+			all[id] = model.ReceiverHealth{Test: result.contact}
+		} else {
+			delete(d.tests, id)
+		}
+	}
+	return all
 }
 
 // soon is the longest wait for a next attempt that does not count as a delay.
@@ -58,11 +87,13 @@ func (g *group) publish(webhook string, r model.ReceiverHealth) {
 }
 
 // note adds the result of an attempt to what is known of its endpoint.
-func (l *lane) note(a *Attempt, now time.Time) {
+func (l *lane) note(a *Attempt, now time.Time) { noteAttempt(&l.contact, a, now) }
+
+func noteAttempt(c *model.Contact, a *Attempt, now time.Time) {
 	if a.Taken() {
-		l.contact.Succeed(now)
+		c.Succeed(now)
 	} else {
-		l.contact.Fail(failureOf(a.Status, a.Error), now)
+		c.Fail(failureOf(a.Status, a.Error), now)
 	}
 }
 

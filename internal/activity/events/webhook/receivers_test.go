@@ -102,3 +102,25 @@ func TestDeliveriesThatWaitAfterAnOutageAreKnown(t *testing.T) {
 		r.checkStandings()
 	})
 }
+
+func TestLastTestIsKnownButIsNoOutage(t *testing.T) {
+	in(t, Policy{}, func(t *testing.T, r *rig) {
+		r.put("hook", nil)
+		var status atomic.Int32
+		r.answer("hook", func(receipt) int { return int(status.Load()) })
+		r.start()
+		for _, c := range []struct {
+			status int32
+			reason string
+		}{{410, "HTTP 410"}, {204, ""}} {
+			status.Store(c.status)
+			if _, err := r.d.Test(t.Context(), "hook", "m1"); err != nil {
+				t.Fatal(err)
+			}
+			got := r.d.Receivers()["hook"]
+			if got.Test.Reason != c.reason || got.Test.Worked.IsZero() != (c.reason != "") || !got.Contact.FailingSince.IsZero() {
+				t.Errorf("after %d: %+v", c.status, got)
+			}
+		}
+	})
+}

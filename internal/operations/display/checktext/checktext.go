@@ -11,17 +11,14 @@ import (
 
 // Rate returns how good a finding is.
 func Rate(f wire.CheckFinding) rating.Rating {
-	switch {
-	case f.Result == wire.CheckFailed:
-		return rating.Bad
-	case f.Result == wire.CheckDiffers:
-		return rating.Warning
-	case f.Result == wire.CheckNoted && f.Topic == wire.StepRefresh: // The provider has refused a refresh as too early.
-		return rating.Unknown
-	case f.Result == wire.CheckAgrees, f.Result == wire.CheckNoted:
-		return rating.Good
-	}
-	return rating.Unknown
+	return ratings[f.Result]
+}
+
+var ratings = map[string]rating.Rating{wire.CheckFailed: rating.Bad, wire.CheckDiffers: rating.Warning, wire.CheckAgrees: rating.Good}
+
+// isRemark reports whether a finding had nothing to compare. A refresh that was refused as too early had.
+func isRemark(f wire.CheckFinding) bool {
+	return f.Result == wire.CheckNoted && f.Topic != wire.StepRefresh
 }
 
 // Topic names a step or a topic for people.
@@ -40,6 +37,9 @@ func Summarise(findings []wire.CheckFinding) Summary {
 	var parts []rating.Rating
 	topics := map[rating.Rating][]string{}
 	for _, f := range findings {
+		if isRemark(f) {
+			continue
+		}
 		r := Rate(f)
 		parts = append(parts, r)
 		topics[r] = append(topics[r], Topic(f.Topic))
@@ -50,12 +50,12 @@ func Summarise(findings []wire.CheckFinding) Summary {
 	}
 	switch n := len(topics[s.Rating]); {
 	case s.Rating == rating.Bad:
-		s.Title = count(n, "request") + " failed"
+		s.Title = "The check failed at: " + strings.Join(topics[rating.Bad], ", ")
 	case s.Rating == rating.Warning:
 		s.Title = count(n, "difference") + " from the catalogue's entry"
 	case s.Rating == rating.Good:
 		s.Title = "No difference was found"
-	case n == len(findings):
+	case n == len(parts):
 		s.Title = "The check could not compare anything"
 	default:
 		s.Title = "The check is incomplete"

@@ -25,7 +25,8 @@ func TestCheckIsGoodOnlyIfEachFindingIs(t *testing.T) {
 		{"api_call=agrees refresh=noted", Summary{rating.Unknown, "The check is incomplete", "It has no result for: refresh."}},
 		{"api_call=agrees scopes=of_a_later_version", Summary{rating.Unknown, "The check is incomplete", "It has no result for: scopes."}},
 		{"scopes=differs facts=not_known", Summary{rating.Warning, "1 difference from the catalogue's entry", "It has no result for: facts."}},
-		{"api_call=failed refresh=failed scopes=differs", Summary{rating.Bad, "2 requests failed", ""}},
+		{"api_call=failed refresh=failed scopes=differs", Summary{rating.Bad, "The check failed at: API call, refresh", ""}},
+		{"holder=noted", Summary{rating.Unknown, "The check could not compare anything", ""}},
 	} {
 		var findings []wire.CheckFinding
 		for pair := range strings.FieldsSeq(c.findings) {

@@ -79,7 +79,8 @@ func Answer(a wire.RevocationAnswer) string {
 	if a.Status == 0 {
 		return strings.TrimSuffix("no answer, "+a.Code, ", ")
 	}
-	return strings.TrimSpace(fmt.Sprintf("HTTP %d %s", a.Status, a.Code))
+	code := strings.TrimSuffix(a.Code, fmt.Sprintf("http_%d", a.Status)) // Such a code only repeats the status.
+	return strings.TrimSpace(fmt.Sprintf("HTTP %d %s", a.Status, code))
 }
 
 // Headline says how many revocations are delayed.

@@ -24,6 +24,8 @@ type Report struct {
 	RefreshesFrom time.Time `json:"refreshes_from,omitzero"`
 	// RefreshErrors are the token requests of the last hour that brought no token, by class.
 	RefreshErrors map[string]int `json:"refresh_errors,omitempty"`
+	// RevocationsFailed has when the node last gave up a revocation, by integration, for a day.
+	RevocationsFailed map[string]time.Time `json:"revocations_failed,omitempty"`
 	// Providers has how the token requests of integrations have gone lately, and Receivers how the
 	// deliveries to webhooks go.
 	Providers map[string]model.ProviderHealth `json:"providers,omitempty"`
