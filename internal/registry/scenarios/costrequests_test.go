@@ -210,6 +210,7 @@ var pageRequests = []request{
 	{as: browser, line: "GET /ui/events/tenants?ids=$tenant"},
 	{as: browser, line: "GET /ui/tenants"},
 	{as: browser, line: "GET /ui/tenants/$tenant"},
+	{as: browser, line: "GET /ui/tenants/$tenant/users"},
 	{as: browser, line: "POST /ui/tenants/$tenant/name", body: "name=Renamed"},
 	{as: browser, line: "GET /ui/accounts", reads: readsReports},
 	{as: browser, line: "GET /ui/accounts.csv"},
@@ -282,6 +283,7 @@ var exemptRoutes = map[string][]string{
 		"GET /ui/integrations/{id}/pause", "POST /ui/integrations/{id}/pause", "POST /ui/integrations/{id}/resume",
 		"GET /ui/integrations/{id}/release", "POST /ui/integrations/{id}/release", "GET /ui/integrations/{id}/check", "POST /ui/integrations/{id}/check",
 		"POST /ui/integrations/{id}/correct", "POST /ui/integrations/{id}/logo", "POST /ui/integrations/{id}/logo/remove",
+		"GET /ui/integrations/{id}/delete", "POST /ui/integrations/{id}/delete",
 	},
 	"an install has no tenant": {"GET /v1/installs", "GET /v1/installs/{id}", "DELETE /v1/installs/{id}"},
 	"they read a log that all tenants share, in order of time": {
