@@ -1686,6 +1686,8 @@ export type FleetStatus = {
   verdict: string
   /** What needs an operator, the most urgent first. */
   findings: Array<Finding>
+  /** Failed revocations that raise no alert: those that have only just begun to fail, and those that a running node has given up in the last day. They do not affect `healthy`. The field is absent if there are none, or if the key's scope is limited. */
+  warnings?: Array<Finding>
   /** Risks in how the installation is set up. They do not affect `healthy`. The field is absent if there are none, or if the key's scope is limited. */
   advice?: Array<Advice>
   /** When the last backup was made, by the schedule or on request. The field is absent if no node knows of one, or if the key's scope is limited. */
@@ -1694,7 +1696,7 @@ export type FleetStatus = {
   suggestions?: Array<string>
   /** The number of accounts of each integration, without disconnected ones. */
   integrations: Array<IntegrationStatus>
-  /** For each integration, when the provider first issued a token to its OAuth client. An integration is left out if its client has not been used since it last changed. */
+  /** For each integration, when the provider first issued a token to its OAuth client. An integration is left out if its client has not been used since it last changed, or if grantd has no request with which to check its keys. */
   accepted_at?: Record<string, string>
   /** The state of each webhook that has recent or waiting deliveries. Only keys with the permission `admin` get this field. */
   webhooks?: Array<WebhookStatus>
@@ -4304,6 +4306,10 @@ export type WebhookStatus = {
   reason?: string
   /** When the receiver last accepted a delivery, if the nodes remember one. */
   delivered_at?: string
+  /** When the last test message was sent to the present URL, if the nodes remember one. */
+  tested_at?: string
+  /** Why that test failed. It is absent if the receiver accepted the message. */
+  test_failure?: string
 }
 
 /** How the receiver answered a test message. */
