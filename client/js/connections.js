@@ -27,6 +27,7 @@ const TEXTS = {
   connect: 'Connect|Verbinden|Conectar|Connecter|Collega|接続する|Verbinden|Połącz|Ligar|Anslut',
   reconnect: 'Reconnect|Neu verbinden|Volver a conectar|Reconnecter|Ricollega|再接続|Opnieuw verbinden|Połącz ponownie|Ligar de novo|Anslut igen',
   more: 'More actions|Weitere Aktionen|Más acciones|Autres actions|Altre azioni|その他の操作|Meer acties|Więcej działań|Mais ações|Fler åtgärder',
+  replace: 'Replace credentials|Zugangsdaten ersetzen|Sustituir credenciales|Remplacer les identifiants|Sostituisci le credenziali|認証情報を置き換える|Toegangsgegevens vervangen|Zmień dane dostępowe|Substituir credenciais|Byt inloggningsuppgifter',
   rename: 'Rename|Umbenennen|Cambiar nombre|Renommer|Rinomina|名前を変更|Naam wijzigen|Zmień nazwę|Mudar o nome|Byt namn',
   disconnect: 'Disconnect|Trennen|Desconectar|Déconnecter|Scollega|接続を解除|Ontkoppelen|Odłącz|Desligar|Koppla från',
   cancel: 'Cancel|Abbrechen|Cancelar|Annuler|Annulla|キャンセル|Annuleren|Anuluj|Cancelar|Avbryt',
@@ -257,7 +258,7 @@ const logo = ({ name, logo_url: src }) => src ? part('img', 'logo', { src, alt: 
 // place puts a menu below its button, or above it if the window ends there.
 function place(menu, button) {
   const { left, right, top, bottom } = button.getBoundingClientRect()
-  const above = bottom + 120 > innerHeight
+  const above = bottom + 160 > innerHeight
   const rightToLeft = button.matches(':dir(rtl)')
   menu.style.left = `${scrollX + (rightToLeft ? left : right)}px`
   menu.style.top = `${scrollY + (above ? top : bottom)}px`
@@ -837,10 +838,12 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
     // In a user's session, the tenant's shared accounts can be seen but not changed.
     const changes = c.shared ? [] : ['rename', 'disconnect'].filter((action) => allow.includes(action))
     const offersReconnect = (reconnectHelps(c) || c.incident || c.missing_scopes) && c.can_reconnect && !c.shared
+    const reconnect = (label) => this.#connect({ account: c.account }, label)
+    if (c.entered && c.can_reconnect && !c.shared && !offersReconnect) changes.unshift('replace') // People rotate keys that work.
     return this.#row(c, names, c.shared && this.#text('shared'), [
       this.#state(c, need),
-      offersReconnect && this.#button(need ? 'button main-button' : 'button', 'reconnect', name, (label) => this.#connect({ account: c.account }, label)),
-      ...changes.length ? this.#menu(name, changes, (action, label) => this.#change(c, names, action, label)) : [],
+      offersReconnect && this.#button(need ? 'button main-button' : 'button', 'reconnect', name, reconnect),
+      ...changes.length ? this.#menu(name, changes, (action, label) => action === 'replace' ? reconnect(label) : this.#change(c, names, action, label)) : [],
     ])
   }
 

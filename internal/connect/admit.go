@@ -96,9 +96,9 @@ func (c *Connect) holdOrDiscard(ctx context.Context, name string, r *record, gra
 	return err
 }
 
-// withheldScopes returns the scopes that the person has not allowed. Many servers issue a refresh token without listing
+// WithheldScopes returns the scopes that the person has not allowed. Many servers issue a refresh token without listing
 // offline_access.
-func withheldScopes(a *model.AccountView) []string {
+func WithheldScopes(a *model.AccountView) []string {
 	return slices.DeleteFunc(a.Scopes.Missing(), func(scope string) bool { return scope == catalog.OfflineAccess && a.HasRefreshToken() })
 }
 
@@ -107,7 +107,7 @@ func (r *record) endingOf(a *model.AccountView, err error) ending {
 	refusal, namesDuplicate := errors.AsType[*intake.DuplicateError](err)
 	switch {
 	case err == nil:
-		end := ending{outcome: OutcomeDone, missing: withheldScopes(a), storedAt: cmp.Or(a.UpdatedAt, time.Now().UTC())}
+		end := ending{outcome: OutcomeDone, missing: WithheldScopes(a), storedAt: cmp.Or(a.UpdatedAt, time.Now().UTC())}
 		if a.ID != r.Account {
 			end.duplicate = a.ID
 		}

@@ -133,7 +133,19 @@ func (c *Connect) Finish(ctx context.Context, integration string, params url.Val
 			return c.nextRound(ctx, name, r, &v)
 		}
 	}
-	return c.result(ctx, name, r, v.caller())
+	out := c.result(ctx, name, r, v.caller())
+	if out.Outcome == OutcomeRepeated && out.Again != "" && v.allowsAfterAll() {
+		if started, err := c.startAgain(ctx, name, secret, browser); err == nil { // Otherwise the page has a button for that.
+			return Result{Outcome: OutcomePending, ReturnURL: started.URL}
+		}
+	}
+	return out
+}
+
+// allowsAfterAll reports whether the person has gone back to the provider's page after an error, and has consented.
+// The state is used up, so a new flow must fetch that consent, which most providers then give without a question.
+func (v *verdict) allowsAfterAll() bool {
+	return v.flow.Ended.saidByProvider() && v.code() != "" && !v.params.Has("error")
 }
 
 // outcomeTake means that the answer is good so far, and that its state is used up.

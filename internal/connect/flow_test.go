@@ -232,8 +232,10 @@ func TestProviderErrorsEndTheFlowButNotTheLink(t *testing.T) {
 			if again := r.Finish(t.Context(), "", url.Values{"error": {c.code}, "iss": {issuerURL}, "state": {r.lastState()}}, s.Browser.Reveal()); again.Outcome != got.Outcome || again.Reason != got.Reason || again.ReturnURL != got.ReturnURL {
 				t.Errorf("%s once more: %+v, at first %+v", c.code, again, got)
 			}
-			if got := r.Finish(t.Context(), "", url.Values{"code": {"x"}, "iss": {issuerURL}, "state": {r.lastState()}}, s.Browser.Reveal()); got.Outcome != OutcomeRepeated {
-				t.Errorf("a code after %s: %+v", c.code, got)
+			used := r.lastState()
+			got = r.Finish(t.Context(), "", url.Values{"code": {"x"}, "iss": {issuerURL}, "state": {used}}, s.Browser.Reveal())
+			if !strings.HasPrefix(got.ReturnURL, issuerURL) || r.lastState() == used || r.protocol.exchanged > 0 {
+				t.Errorf("a code after %s leads to no new flow: %+v", c.code, got)
 			}
 		}
 		r.wantEvents("link:denied access_denied", "link:denied access_denied", "link:failed server_error", "link:failed _script_")

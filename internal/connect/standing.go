@@ -157,7 +157,7 @@ func (s *snapshot) endingOfAccount() ending {
 	case r.isRefusedBy(a) || r.wasTakenOver(a):
 		return ending{outcome: OutcomeUsed}
 	}
-	return ending{outcome: OutcomeDone, duplicate: r.Duplicate, missing: withheldScopes(a)}
+	return ending{outcome: OutcomeDone, duplicate: r.Duplicate, missing: WithheldScopes(a)}
 }
 
 // endingOfDropped says why no account gets the held grant. The sweep may have yet to record that.

@@ -159,7 +159,7 @@ func TestComponentInFrameworks(t *testing.T) {
 	if len(seen.Complaints)+len(seen.Faults)+seen.Overflow > 0 {
 		t.Errorf("complaints %q, faults %q, %d pixels too wide", seen.Complaints, seen.Faults, seen.Overflow)
 	}
-	if want := map[string]int{"plain": 2, "react18": 1, "react19": 1, "vue": 1}; !maps.Equal(seen.Changes, want) { // plain also replaces a key
+	if want := map[string]int{"plain": 3, "react18": 1, "react19": 1, "vue": 1}; !maps.Equal(seen.Changes, want) { // plain also replaces two keys
 		t.Errorf("the pages were told of changes %v, want %v", seen.Changes, want)
 	}
 	if logos := strings.Join(seen.Logos, " "); logos != "80 80 80 SP 80 SP" {

@@ -27,7 +27,7 @@ func TestComponentOutcomesInABrowser(t *testing.T) {
 	want := map[string]string{
 		"left":              "Not connected yet. []",
 		"denied":            denied,
-		"allowed after all": denied,
+		"allowed after all": "CRM: Connected [change active]",
 		"provider fails":    "Not connected yet. This does not work at the moment. Try again in a few minutes. []",
 		"unknown code":      "Not connected yet. If this happens again, ask support. Error code: odd_code []",
 		"withheld":          "CRM: Connected, but some permissions are missing. [change active contacts.write]",

@@ -90,6 +90,8 @@ const ending = page.getByRole('listitem').filter({ hasText: 'Expires on' })
 saw.ending = await ending.innerText()
 await connect(page, 'Reconnect: Status Pages, Ops')
 await ending.waitFor({ state: 'detached' })
+await page.getByRole('button', { name: 'More actions: Status Pages, Ops' }).click()
+await connect(page, 'Replace credentials: Status Pages, Ops')
 saw.logos = await page.getByRole('listitem').locator('svg, img').evaluateAll((all) => all.map((e) => e.textContent || String(e.naturalWidth)))
 for (const colorScheme of ['light', 'dark']) {
   await page.emulateMedia({ colorScheme })
@@ -105,7 +107,7 @@ async function focus(when) {
 // choose takes an action from the menu of the first row that has a name, and presses keys in the dialog that opens.
 async function choose(name, button, ...keys) {
   await page.getByRole('button', { name: 'More actions: ' + name }).first().press('Enter')
-  for (const key of button === 'Rename' ? ['Tab', 'Enter'] : ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
+  for (const key of button === 'Rename' ? ['Tab', 'Tab', 'Enter'] : ['Tab', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
   await page.getByRole('dialog').waitFor()
   await focus(button)
   saw.faults.push(...await faults(page, axe))

@@ -166,8 +166,11 @@ await status('does not work').waitFor({ state: 'detached' })
 const there = await connect('Connect: CRM', 'Deny')
 await note('denied', status('denied'))
 await goBack(there)
+const usedState = there.url()
+await there.getByRole('link', { name: 'Allow', exact: true }).click()
+await there.waitForURL((url) => url.href !== usedState) // This provider remembers no consent, and asks again.
 await decide(there, 'Allow')
-await note('allowed after all', status(/./))
+await note('allowed after all', status('CRM'))
 
 saw.restored = await page.evaluate(() => Boolean(sessionStorage.restored))
 await browser.close()
