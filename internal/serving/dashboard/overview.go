@@ -139,7 +139,7 @@ func (v *visit) integrationStatuses(known []wire.Integration, st wire.Status) ma
 	statuses := make(map[string]status, len(known))
 	for _, in := range known {
 		st.Findings, st.Integrations = findings[in.ID], accounts[in.ID]
-		if time.Since(in.UpdatedAt.Time) < newIntegrationAge {
+		if v.key.EveryTenant() && time.Since(in.UpdatedAt.Time) < newIntegrationAge { // A tenant must not pay for all events.
 			statuses[in.ID] = v.integrationStatus(ways["consent"], in, st)
 		} else {
 			statuses[in.ID] = ofIntegration(in, st)
