@@ -50,9 +50,9 @@ func (p *Proxy) sendMasked(req *http.Request, f *forward, mask apiauth.Mask) (*h
 }
 
 // masksCredential reports whether the caller may not read the credential, and the API may repeat it in any answer.
-// The answer to a composed request goes to a language model, so both are assumed there.
+// The answer to a composed request goes to a language model, so that is assumed of every API there.
 func (f *forward) masksCredential() bool {
-	return f.isComposed || f.isConfined && (apiauth.UsesParameters(f.target.scheme) || f.target.tokenParameter() != "")
+	return f.isConfined && (f.isComposed || apiauth.UsesParameters(f.target.scheme) || f.target.tokenParameter() != "")
 }
 
 func (f *forward) credentialMask() (mask apiauth.Mask) {

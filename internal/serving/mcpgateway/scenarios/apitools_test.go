@@ -145,15 +145,13 @@ func TestNoCutShowsAPartOfTheCredential(t *testing.T) {
 	}
 	withNode(t, api, func(t *testing.T, n node) {
 		beginnings := []string{apiKey[:6], base64.StdEncoding.EncodeToString([]byte(apiKey))[:6]}
-		readsTokens := adasAgent("GET /**")
-		readsTokens.Permissions = append(readsTokens.Permissions, wire.PermTokensRead)
-		keys := map[int]wire.Secret{0: n.NewKey(readsTokens), 48<<10 - 16: n.NewKey(adasAgent("GET /**"))} // by the padding
+		key := n.NewKey(adasAgent("GET /**"))
 		for i, place := range credentialPlaces {
 			id := "api" + strconv.Itoa(i)
 			n.putAPIWith(id, place)
 			n.connect("ada", id)
 			for _, status := range []int{http.StatusOK, http.StatusBadRequest} {
-				for padding, key := range keys {
+				for _, padding := range []int{0, 48<<10 - 16} {
 					text, _ := n.tool(key, read, fmt.Sprintf(`{"account":%q,"path":"/echo","query":{"status":%d,"padding":%d}}`, id, status, padding))
 					shows := func(part string) bool { return strings.Contains(text, part) }
 					if slices.ContainsFunc(beginnings, shows) || !shows("redacted") {
