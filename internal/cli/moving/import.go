@@ -48,6 +48,9 @@ recognises columns with common names, such as tenant, customer, accessToken or e
 can name other columns with --map. If there is no column for the id, the integration's name is
 also used as the account's id. It is safe to interrupt and repeat an import.
 
+If a file belongs to one customer, as Google's token.json does, name TENANT or TENANT/ID together
+with --file. A row that names another tenant or id is refused.
+
 The output begins with what was understood: the column and an example of each field, and what the
 accounts will lack. A row that seems to be misunderstood is refused, and the message names the
 option that accepts it. With --verify, the first accounts are also tried at the provider.`,
@@ -119,12 +122,10 @@ func (o *importFlags) account(in *command.Input) (wire.NewAccount, error) {
 			return a, err
 		}
 	default:
-		tenant, id, slash := strings.Cut(name, "/")
-		invalidID := slash && id == "" || strings.Contains(id, "/")
-		if tenant == "" || invalidID {
-			return a, command.Usagef("%q names neither a tenant nor an account; write tenant or tenant/id", name)
+		var err error
+		if a.Tenant, a.ID, err = splitTarget(name); err != nil {
+			return a, err
 		}
-		a.Tenant, a.ID = tenant, id
 	}
 	if o.integration != "" {
 		a.Integration = o.integration
@@ -159,6 +160,16 @@ func (o *importFlags) account(in *command.Input) (wire.NewAccount, error) {
 		}
 	}
 	return a, checkImportSecrets(a.Credentials, name == "")
+}
+
+// splitTarget reads the argument TENANT[/ID].
+func splitTarget(name string) (tenant, id string, err error) {
+	tenant, id, slash := strings.Cut(name, "/")
+	invalidID := slash && id == "" || strings.Contains(id, "/")
+	if tenant == "" || invalidID {
+		return "", "", command.Usagef("%q names neither a tenant nor an account; write tenant or tenant/id", name)
+	}
+	return tenant, id, nil
 }
 
 // readCredentials reads the secrets for the type from the environment, or asks for

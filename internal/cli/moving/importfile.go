@@ -105,7 +105,7 @@ func (o *importFlags) checkFile(in *command.Input) error {
 		return err
 	}
 	switch order := clean.Word(o.file.order); {
-	case in.Arg() != "":
+	case in.Arg() != "" && o.file.path == "":
 		return command.Usagef("%q is one account, and %s has many; leave one of them out", in.Arg(), source)
 	case in.HasFlag["user"], in.HasFlag["label"]:
 		return command.Usagef("--user and --label are of one account; with %s, name their columns, such as --map user=COLUMN or --map labels.plan=COLUMN", source)
@@ -149,6 +149,9 @@ func (o *importFlags) importFile(ctx context.Context, in *command.Input, c *clie
 	if err != nil {
 		return err
 	}
+	if options.Defaults.Tenant, options.Defaults.ID, err = ownerOfFile(in.Arg()); err != nil {
+		return err
+	}
 	options.UsesOAuth = importing.OAuthLookup(ctx, c)
 	path := o.file.path
 	if path != "-" {
@@ -161,7 +164,23 @@ func (o *importFlags) importFile(ctx context.Context, in *command.Input, c *clie
 		return err
 	}
 	defer func() { _ = f.Close() }()
-	return o.importRows(ctx, in, c, f, path)
+	err = o.importRows(ctx, in, c, f, path)
+	if errors.Is(err, accountfile.ErrNoTenant) {
+		return fmt.Errorf("%w. If the whole file belongs to one customer, add the argument TENANT or TENANT/ID", err)
+	}
+	return err
+}
+
+// ownerOfFile returns the tenant and the id that the argument gives to all rows. Both can be empty.
+func ownerOfFile(arg string) (tenant, id string, err error) {
+	if arg == "" {
+		return "", "", nil
+	}
+	// The shell expands --file tokens/*.json to several paths, and the second one looks like TENANT/ID.
+	if info, err := os.Stat(arg); err == nil && info.Mode().IsRegular() {
+		return "", "", command.Usagef("%q is a file, but the argument names a tenant; import one file after the other", arg)
+	}
+	return splitTarget(clean.Name(arg))
 }
 
 // importRows imports all rows of a file, or of another source, whose path is empty.

@@ -52,6 +52,18 @@ func TestImportOfAFile(t *testing.T) {
 	}
 }
 
+func TestImportOfOneCustomersFile(t *testing.T) {
+	f := grantd.NewFakeServer(t)
+	path := accountsFile(t, `{"token": "at-1", "refresh_token": "rt-1", "account": "", "expiry": "2031-01-02T10:30:00.482913Z"}`)
+	if got := f.Against("", "import", "--file", path, "--integration", "crm"); !strings.Contains(got.Stderr, "add the argument TENANT or TENANT/ID") {
+		t.Errorf("without a tenant: exit %d, stderr %q", got.Code, got.Stderr)
+	}
+	got := f.Against("", "import", "acme/mail", "--file", path, "--integration", "crm")
+	if got.Code != command.ExitDone || !strings.Contains(got.Stdout, "acme/mail  created") {
+		t.Errorf("exit %d, stdout %q, stderr %q", got.Code, got.Stdout, got.Stderr)
+	}
+}
+
 func TestAnImportThatBreaksOffSaysHowFarItCame(t *testing.T) {
 	got := grantd.NewFakeServer(t).Against("", "import", "--file", accountsFile(t, "tenant,refresh_token\na,rt-1\nbreaks,rt-2\nb,rt-3\n"), "--integration", "crm")
 	if got.Code != command.ExitFailed || !strings.Contains(got.Stderr, "1 of 3 rows are done. Run the command again for the others: it changes nothing twice") {
@@ -72,7 +84,8 @@ func TestFlagsOfImportThatDoNotFit(t *testing.T) {
 	path := accountsFile(t, importedTable)
 	for want, args := range map[string][]string{
 		"--dry-run goes with --file":                           {"acme", "--dry-run", "--integration", "crm"},
-		`"acme" is one account, and --file has many`:           {"acme", "--file", path},
+		"is a file, but the argument names a tenant":           {"--file", path, path},
+		`"acme/" names neither a tenant nor an account`:        {"--file", path, "acme/"},
 		"--username and --expires-in are of one account":       {"--file", path, "--expires-in", "60"},
 		"--errors names the file that is imported":             {"--file", path, "--errors", path},
 		`--time-zone "Mars/Base" is not known here`:            {"--file", path, "--time-zone", "Mars/Base"},

@@ -50,7 +50,8 @@ type Options struct {
 	SourceStopped bool
 	// OnlyExisting says that the rows create no account, so that they need not say whose it is.
 	OnlyExisting bool
-	// Defaults are the integration, the type and the scopes of all rows.
+	// Defaults are the integration, the type and the scopes of all rows. They can also have a tenant and an id, which a
+	// row must not contradict.
 	Defaults  wire.NewAccount
 	Columns   map[string]string // the name of the column by field; "-": the field has none
 	Encoding  string            // empty: UTF-8, or UTF-16 with a byte-order mark

@@ -173,6 +173,9 @@ func (c *converter) follow(header []string) (err error) {
 	return nil
 }
 
+// ErrNoTenant means that neither a column nor [Options.Defaults] names the tenant.
+var ErrNoTenant = errors.New("no column is the tenant")
+
 // check returns an error if the file has no column that it must have.
 func (c *converter) check() error {
 	if err := c.fields.missing(c.header); err != nil {
@@ -182,8 +185,8 @@ func (c *converter) check() error {
 		return slices.ContainsFunc(fields, func(field string) bool { return c.place(field) >= 0 })
 	}
 	switch {
-	case !has(fieldTenant):
-		return fmt.Errorf("no column is the tenant; name it with --map tenant=COLUMN. There are: %s", list(c.header))
+	case !has(fieldTenant) && c.o.Defaults.Tenant == "":
+		return fmt.Errorf("%w; name it with --map tenant=COLUMN. There are: %s", ErrNoTenant, list(c.header))
 	case !has(fieldIntegration) && c.o.Defaults.Integration+c.o.Integration == "":
 		return fmt.Errorf("no column is the integration; name it with --map integration=COLUMN, or that of all rows with --integration. There are: %s", list(c.header))
 	case !has(fieldRefreshToken, fieldAccessToken, fieldAPIKey, fieldPassword) && !slices.ContainsFunc(c.others, isSecret) && c.o.Defaults.Credentials.Type != wire.TypeClientCredentials:
@@ -381,6 +384,9 @@ func set[T any](m map[string]T, name string, value T) map[string]T {
 // complete adds what holds for all rows, and checks that nothing is missing.
 func (c *converter) complete(a *wire.NewAccount) *Problem {
 	all := &c.o.Defaults
+	if p := cmp.Or(c.assign(fieldTenant, &a.Tenant, all.Tenant), c.assign(fieldID, &a.ID, all.ID)); p != nil {
+		return p
+	}
 	if all.Integration != "" && a.Integration != "" {
 		c.service = cmp.Or(c.service, a.Integration)
 		if a.Integration != c.service {
@@ -429,6 +435,17 @@ func (c *converter) complete(a *wire.NewAccount) *Problem {
 		return c.problem(fieldAPIKey, missing)
 	case secrets.Type == wire.TypeBasic && (secrets.Username == "" || secrets.Password == ""):
 		return &Problem{"", "there is no username or no password"}
+	}
+	return nil
+}
+
+// assign gives a row the tenant or the id that all rows have, if there is one. It never replaces another name, because
+// that could give one customer's tokens to another.
+func (c *converter) assign(field string, name *string, ofAll string) *Problem {
+	if *name == "" {
+		*name = ofAll
+	} else if ofAll != "" && wire.IDOf(*name) != wire.IDOf(ofAll) {
+		return c.problem(field, fmt.Errorf("names another %s than %q; if the command is right, ignore the column with --map %[1]s=-", field, ofAll))
 	}
 	return nil
 }

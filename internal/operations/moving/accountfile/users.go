@@ -49,10 +49,11 @@ func errUndecided(column, why string) error {
 // otherThanTenant returns the columns in which a record may name somebody other than its tenant. A user who is the
 // tenant shares with nobody, and the other columns then only describe that user.
 func (c *converter) otherThanTenant(r record) (others []userColumn) {
-	if len(c.userColumns) == 0 || c.cell(r, fieldTenant) == "" {
+	name := cmp.Or(c.cell(r, fieldTenant), c.o.Defaults.Tenant)
+	if len(c.userColumns) == 0 || name == "" {
 		return nil
 	}
-	tenant := wire.IDOf(c.cell(r, fieldTenant))
+	tenant := wire.IDOf(name)
 	tenantIsUser := unlikely
 	for _, u := range c.userColumns {
 		switch user := r.cell(u.at); {
