@@ -14,15 +14,16 @@ import (
 
 func accountsEdit() command.Command {
 	var (
-		user          string
+		name, user    string
 		labels        map[string]string
 		noLabels, yes bool
 	)
 	return command.Command{
 		Name:  "edit",
 		Args:  []string{"TENANT/ID"},
-		Short: "replace an account's labels, or give a shared account to a user",
+		Short: "change an account's display name or labels, or give a shared account to a user",
 		Flags: func(fs *pflag.FlagSet) {
+			fs.StringVar(&name, "name", "", "display `name` that the account has from now on")
 			flags.NonEmpty(fs, &user, "user", "give the shared account to the user with this `id`. This cannot be undone")
 			flags.Labels(fs, &labels, "label that the account has from now on, in place of its present ones")
 			fs.BoolVar(&noLabels, "no-labels", false, "remove all labels")
@@ -30,6 +31,9 @@ func accountsEdit() command.Command {
 		},
 		Call: func(ctx context.Context, in *command.Input, c *client.Client) error {
 			var change wire.AccountChange
+			if name != "" {
+				change.DisplayName = &name
+			}
 			switch {
 			case noLabels && labels != nil:
 				return command.Usagef("give either --label or --no-labels")
@@ -37,8 +41,8 @@ func accountsEdit() command.Command {
 				change.Labels = &map[string]string{}
 			case labels != nil:
 				change.Labels = &labels
-			case user == "":
-				return command.Usagef("nothing would change; give --user, --label or --no-labels")
+			case user == "" && name == "":
+				return command.Usagef("nothing would change; give --name, --user, --label or --no-labels")
 			}
 			if user != "" {
 				if err := in.Confirm(yes, fmt.Sprintf("Give %s to the user %s? This cannot be undone.", in.Arg(), user)); err != nil {
