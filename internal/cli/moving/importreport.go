@@ -30,6 +30,7 @@ type importReport struct {
 	rejects *rejectsFile  // nil: nobody wants them
 	json    *json.Encoder // nil: rows go into the table
 	table   *output.Table
+	sample  *rowSample // nil: all rows are printed
 }
 
 // newImportReport prepares an import and its output. made is from [importing.Define].
@@ -49,6 +50,9 @@ func newImportReport(in *command.Input, c *client.Client, f *accountfile.File, o
 		r.table = output.NewTable(in.Stdout)
 		r.table.Widths = []int{len(strconv.Itoa(f.Total)), min(f.NameLen, maxNameWidth), len(wire.ImportUnchanged)}
 		r.table.Row(strings.ToUpper(f.Unit), "ACCOUNT", "RESULT", "WHY")
+		if in.StdoutTerminal && f.Total > maxRowsOnTerminal {
+			r.sample = newRowSample()
+		}
 	}
 	return r
 }
@@ -58,6 +62,9 @@ func (r *importReport) report(row *accountfile.Row, result importing.Result, cau
 	r.bar.Set("import", r.Done, r.file.Total)
 	if result.Result == wire.ImportRefused && r.rejects != nil {
 		err = r.rejects.Add(row, cause)
+	}
+	if r.sample != nil && !r.sample.take(rowKind{result.Result, cause != ""}) {
+		return err
 	}
 	return cmp.Or(err, r.bar.Above(func() error { return r.print(result, cause) }))
 }
@@ -87,6 +94,9 @@ func (r *importReport) finish(err error) error {
 	}
 	if r.rejects != nil {
 		err = errors.Join(err, r.rejects.Finish(r.rejects.Close()))
+	}
+	if r.sample != nil && r.sample.hidden > 0 {
+		fmt.Fprintf(r.in.Stderr, "Not shown: %s. To list every row, redirect the output. --errors FILE saves the refused rows with their causes.\n", output.Count(r.sample.hidden, "more row", "more rows"))
 	}
 	fmt.Fprintln(r.in.Stderr, r.summary())
 	if r.AtRisk > 0 {
