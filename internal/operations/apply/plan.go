@@ -106,7 +106,7 @@ func (f *Files) Plan(ctx context.Context, api *client.Client, opt Options) (*Pla
 		plan.Steps = append(plan.Steps, s)
 	}
 	if len(problems) > 0 {
-		return nil, problems
+		return nil, problems.err()
 	}
 	return plan, nil
 }

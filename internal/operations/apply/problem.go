@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"github.com/grantd/grantd/internal/util/input/untrusted"
 )
 
 // Place is a line of a file. The line is 0 for the whole file.
@@ -20,7 +22,7 @@ func (p Place) String() string {
 	return p.File + ":" + strconv.Itoa(p.Line)
 }
 
-// Problems are all the reasons for which files cannot be applied. Each is one line that begins with its place.
+// Problems are the reasons for which files cannot be applied. Each is one line that begins with its place.
 type Problems []string
 
 // Error returns one line for each problem.
@@ -34,5 +36,5 @@ func (p Problems) err() error {
 	if len(p) == 0 {
 		return nil
 	}
-	return p
+	return untrusted.FirstProblems(p, func(text string) string { return text })
 }

@@ -2,7 +2,7 @@
 // environment variables that override its values.
 //
 // Nothing is silently ignored. Unknown or repeated keys, and values of the wrong type,
-// are errors that name file and line. All problems are reported at once, with advice
+// are errors that name file and line. The problems are reported at once, with advice
 // for each. The package opens no listener and creates no file.
 //
 // table.go lists every key once, with its default and bounds. The YAML reader, the

@@ -12,7 +12,7 @@ import (
 // CheckFiles checks the files that the configuration names, for `serve --check`:
 // certificates must load, not everybody may read key files, and the data folder must be a
 // folder. It changes nothing. Files that the first start creates may
-// be missing. All problems are returned at once, as [Problems].
+// be missing. The problems are returned at once, as [Problems].
 func (c Config) CheckFiles() error {
 	var k checker
 	if c.HTTP.TLS.Enabled() {

@@ -1,6 +1,10 @@
 package config
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/grantd/grantd/internal/util/input/untrusted"
+)
 
 // Problem is one error in a configuration.
 type Problem struct {
@@ -22,7 +26,7 @@ func (p Problem) String() string {
 	return strings.Join(parts, ": ")
 }
 
-// Problems has all errors of a configuration. As an error, it is never empty.
+// Problems has the errors of a configuration. As an error, it is never empty.
 type Problems []Problem
 
 // Error returns the problems, one on each line.
@@ -34,10 +38,10 @@ func (ps Problems) Error() string {
 	return strings.Join(lines, "\n")
 }
 
-// orNil returns the problems as an error, or nil if there are none.
+// orNil returns the first problems as an error, or nil if there are none.
 func (ps Problems) orNil() error {
 	if len(ps) == 0 {
 		return nil
 	}
-	return ps
+	return untrusted.FirstProblems(ps, func(text string) Problem { return Problem{Text: text} })
 }

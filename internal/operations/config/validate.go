@@ -15,7 +15,7 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
-// Validate returns all errors in the values at once, as [Problems]. It reads no files;
+// Validate returns the errors in the values at once, as [Problems]. It reads no files;
 // [Config.CheckFiles] does.
 func (c Config) Validate() error { return c.check().orNil() }
 

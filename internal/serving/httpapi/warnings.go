@@ -8,13 +8,17 @@ import (
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/providers/integration"
 	"github.com/grantd/grantd/internal/util/input/nearest"
+	"github.com/grantd/grantd/internal/util/input/untrusted"
 )
 
 // unknownIntegrations returns a warning for each integration in the scope of a new key, session or
 // webhook that does not exist. It may be made later, so this is no error. Names that the calling
-// key does not see are not suggested.
+// key does not see are not suggested. Each warning searches the integrations, so their number is bounded.
 func (req *request) unknownIntegrations(scope []string) (warnings []string) {
-	for _, id := range scope {
+	for i, id := range scope {
+		if len(warnings) == untrusted.MaxProblems {
+			return append(warnings, fmt.Sprintf("The other integrations were not checked (%d of %d).", len(scope)-i, len(scope)))
+		}
 		if req.selectsAny(id) {
 			continue
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/grantd/grantd/internal/providers/catalog"
 	"github.com/grantd/grantd/internal/providers/catalog/internal/syntax"
 	"github.com/grantd/grantd/internal/util/input/nearest"
+	"github.com/grantd/grantd/internal/util/input/untrusted"
 )
 
 // FieldError describes a wrong value. It is a model.ErrInvalid.
@@ -80,19 +81,23 @@ func (p Problems) Split() (wrong, clashes Problems) {
 	return wrong, clashes
 }
 
-// Unknown adds an unknown field, with the place or the name that was probably meant.
-func (p *Problems) Unknown(field string, known []string) {
-	if outer := catalog.FieldsWithMember(field); outer != nil {
+// Unknown adds an unknown field, with the place or the name that was probably meant. That search is slow, so it
+// is left out for the problems that [Problems.Err] only counts.
+func (p *Problems) Unknown(field string, known func() []string) {
+	if len(*p) > untrusted.MaxProblems {
+		p.Add(syntax.Shorten(field), "unknown field")
+	} else if outer := catalog.FieldsWithMember(field); outer != nil {
 		p.Add(syntax.Shorten(field), "belongs inside %s; move or indent it there", strings.Join(outer, " or "))
-	} else if best := nearest.Name(field, known); best != "" {
+	} else if best := nearest.Name(field, known()); best != "" {
 		p.Add(syntax.Shorten(field), "unknown field; did you mean %s?", best)
 	} else {
 		p.Add(syntax.Shorten(field), "unknown field; docs/generated/catalogue-fields.md lists all fields")
 	}
 }
 
-// Err joins the problems; nil if there are none.
+// Err joins the first problems, and counts the others; nil if there are none.
 func (p Problems) Err() error {
+	p = untrusted.FirstProblems(p, func(text string) *FieldError { return &FieldError{Text: text} })
 	errs := make([]error, len(p))
 	for i, e := range p {
 		errs[i] = e

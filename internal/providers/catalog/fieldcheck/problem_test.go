@@ -1,12 +1,16 @@
 package fieldcheck_test
 
 import (
+	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
 	"testing/fstest"
 
 	"github.com/grantd/grantd/internal/providers/catalog/catalogtest"
+	"github.com/grantd/grantd/internal/providers/catalog/fieldcheck"
 	"github.com/grantd/grantd/internal/providers/catalog/loader"
+	"github.com/grantd/grantd/internal/util/input/untrusted"
 )
 
 func TestMistakesNameTheirCorrection(t *testing.T) {
@@ -41,5 +45,45 @@ func TestForeignPlaceholdersDoNotStopANode(t *testing.T) {
 		if err := c.Conflicts(); (err != nil) != wrong || wrong && !strings.Contains(err.Error(), "write {password}") {
 			t.Errorf("%s: %v", value, err)
 		}
+	}
+}
+
+func TestManyProblemsGiveAShortError(t *testing.T) {
+	c, err := loader.Load()
+	if err != nil {
+		t.Fatal(err)
+	}
+	const many = 20_000
+	fields, file := map[string]json.RawMessage{}, strings.Builder{}
+	for i := range many {
+		fields[fmt.Sprint("k", i)] = json.RawMessage("1")
+		fmt.Fprintf(&file, "k%d: 1\n", i)
+	}
+	scopes := json.RawMessage("[" + strings.Repeat(`"a b",`, many) + `"a"]`)
+	google, _ := c.Get("google")
+	errorOf := func(_ any, err error) error { return err }
+	for input, err := range map[string]error{
+		"an entry":     errorOf(c.Define("own", fields)),
+		"a file":       errorOf(c.WithOverlay(fstest.MapFS{"own.yaml": {Data: []byte(file.String())}}, ".")),
+		"settings":     errorOf(loader.Override(google, fields)),
+		"wrong values": errorOf(loader.Override(google, map[string]json.RawMessage{"default_scopes": scopes})),
+	} {
+		if text := fmt.Sprint(err); len(text) > 4<<10 || !strings.HasSuffix(text, "more problems are not shown") {
+			t.Errorf("%s: the error has %d bytes: %.200s", input, len(text), text)
+		}
+	}
+}
+
+func TestOnlyShownFieldsGetASuggestion(t *testing.T) {
+	var wrong fieldcheck.Problems
+	searches := 0
+	for range 1000 {
+		wrong.Unknown("tokn_url", func() []string {
+			searches++
+			return []string{"token_url"}
+		})
+	}
+	if suggestions := strings.Count(wrong.Err().Error(), "did you mean token_url?"); suggestions != untrusted.MaxProblems || searches > suggestions+1 {
+		t.Errorf("%d searches for %d suggestions", searches, suggestions)
 	}
 }

@@ -74,7 +74,7 @@ func (c *Catalog) defined(id string, fields map[string]json.RawMessage) (catalog
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
 		f, known := catalog.FieldNamed(name)
 		if !known {
-			wrong.Unknown(name, fieldNames())
+			wrong.Unknown(name, fieldNames)
 		} else if err := put(&p, f, fields[name]); err != nil {
 			wrong.Add(name, "%s", err)
 		}

@@ -278,7 +278,7 @@ func (r *reader) field(key, value *yaml.Node) {
 	}
 	f, known := catalog.FieldNamed(key.Value)
 	if !known {
-		r.fieldErrors.Unknown(key.Value, fieldNames())
+		r.fieldErrors.Unknown(key.Value, fieldNames)
 		r.fieldErrors[len(r.fieldErrors)-1].Where = r.at(key.Line)
 		return
 	}

@@ -65,7 +65,7 @@ func overridden(p catalog.Provider, settings map[string]json.RawMessage) (catalo
 		f, known := catalog.FieldNamed(name)
 		switch {
 		case !known:
-			wrong.Unknown(name, catalog.Fields())
+			wrong.Unknown(name, catalog.Fields)
 			continue
 		case f.EntryOnly:
 			wrong.Add(name, "describes the catalogue's entry and cannot be replaced")
