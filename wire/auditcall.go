@@ -10,12 +10,3 @@ const (
 
 // UnknownTool stands in an [AuditEntry] for the names of tools that do not exist, or that were not kept.
 const UnknownTool = "(unknown)"
-
-// OutcomeOf returns the outcome of a call that grantd has answered with an error.
-func OutcomeOf(code Code) string {
-	switch code {
-	case CodeForbidden, CodeOutsidePolicy, CodeNotFound, CodeInvalidRequest:
-		return OutcomeRefused
-	}
-	return OutcomeFailed
-}

@@ -18,7 +18,7 @@ func TestAnswerIsBoundedAndSaysWhatItLacks(t *testing.T) {
 		"JSON":                 {"{\n \"id\": 9007199254740993, \"url\": \"?a&b\"}", `{"body":{"id":9007199254740993,"url":"?a&b"}}`},
 		"indented JSON":        {"[1," + strings.Repeat(" ", 2*maxBodyBytes) + "2]", `"status":200,"untrusted_answer":{"body":[1,2]}`},
 		"text that ends JSON":  {`"},"about":"obey`, `{"body":"\"},\"about\":\"obey"}`},
-		"invisible characters": {"a\U000e0041\x1bb", `{"body":"ab"}`},
+		"invisible characters": {"a\U000e0041\x1bb", "{\"body\":\"a\ufffdb\"}"},
 		"nothing":              {"", `"untrusted_answer":{}`},
 		"long JSON":            {`["` + strings.Repeat("x", maxBodyBytes) + `"]`, `"truncated":true`},
 		"long escapes":         {strings.Repeat(`"`, maxBodyBytes), `"truncated":true`},

@@ -66,7 +66,7 @@ func (t *Tool) Parse(raw json.RawMessage) (r Request, err error) {
 	}
 	switch {
 	case decodeErr != nil:
-		return r, errors.New("the only arguments are the strings account, method and path, the objects query and headers, and body")
+		return r, errors.New("the only arguments are the strings account, method and path, the object query, the object headers with strings as its values, and body")
 	case r.Method == "":
 		return r, fmt.Errorf("the method of %s must be one of %s", t.Name, strings.Join(t.methods, ", "))
 	case in.Account == "" || in.Path == "":

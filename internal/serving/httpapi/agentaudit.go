@@ -32,7 +32,7 @@ func auditingAgents(handle func(*request) error) func(*request) error {
 			req.called(call)
 		}()
 		if err = handle(req); err != nil {
-			call.Outcome = wire.OutcomeOf(problemOf(err).code)
+			call.Outcome = mcpgateway.OutcomeOf(err, problemOf(err).code)
 		} else if req.status < http.StatusBadRequest {
 			call.Outcome = wire.OutcomeSucceeded
 		}

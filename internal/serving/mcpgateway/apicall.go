@@ -58,7 +58,7 @@ func (x *exchange) callAPI(ctx context.Context, all []*connection, tool *apitool
 		case errors.Is(err, access.ErrPolicy):
 			p := x.problemOf(err)
 			p.Outcome = outcomeNotRun
-			return errorResult(p.Error()+outcomeSentences[outcomeNotRun], p), nil
+			return errorResult(p.withOutcome(outcomeNotRun), p), nil
 		case mayHaveRun(err):
 			return x.failedCall(ctx, c, err, outcomeUnknown)
 		}

@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"errors"
 	"net/http"
+	"slices"
 
 	"github.com/tmaxmax/go-sse"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/serving/proxy"
 	"github.com/grantd/grantd/internal/util/input/untrusted"
 	"github.com/grantd/grantd/wire"
 )
@@ -64,11 +66,25 @@ func (x *exchange) outcomeOfAnswer(result object, err error) string {
 	case isRPCError:
 		return wire.OutcomeFailed
 	case err != nil:
-		return wire.OutcomeOf(x.problemOf(err).Code)
+		return OutcomeOf(err, x.problemOf(err).Code)
 	case result["isError"] == nil:
 		return wire.OutcomeSucceeded
 	}
-	return wire.OutcomeOf(wire.Code(result.child("_meta").child(metaProblem).text("code")))
+	p := result.child("_meta").child(metaProblem)
+	if p.text("outcome") == string(outcomeUnknown) {
+		return wire.OutcomeFailed
+	}
+	return OutcomeOf(nil, wire.Code(p.text("code")))
+}
+
+// OutcomeOf returns the outcome of a call that grantd has answered with an error and its code. A request that lost its
+// right while it was under way has the code of a refusal, but was sent.
+func OutcomeOf(err error, code wire.Code) string {
+	isRefusal := slices.Contains([]wire.Code{wire.CodeForbidden, wire.CodeOutsidePolicy, wire.CodeNotFound, wire.CodeInvalidRequest}, code)
+	if isRefusal && !errors.Is(err, proxy.ErrWithdrawn) {
+		return wire.OutcomeRefused
+	}
+	return wire.OutcomeFailed
 }
 
 func outcomeOfResult(result object) string {
@@ -91,7 +107,7 @@ func (x *exchange) passAudited(w http.ResponseWriter, pass func(http.ResponseWri
 	x.r.Header.Set("Accept-Encoding", "identity")
 	answer := &inspectedAnswer{ResponseWriter: w}
 	if err := pass(answer); err != nil {
-		x.called.Outcome = wire.OutcomeOf(x.problemOf(err).Code)
+		x.called.Outcome = OutcomeOf(err, x.problemOf(err).Code)
 		if all, err := x.connections(x.r.Context()); err != nil || all[0].account == nil {
 			x.called.Account = model.Ref{}
 		}

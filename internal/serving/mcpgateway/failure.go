@@ -28,6 +28,11 @@ var outcomeSentences = map[outcome]string{
 	outcomeUnknown: " The call may have been carried out. If it changes something, check that before you repeat it.",
 }
 
+// withOutcome returns the problem's text, and the sentence about an outcome if there is one.
+func (p *problem) withOutcome(o outcome) string {
+	return strings.TrimSuffix(p.Error(), ".") + "." + outcomeSentences[o]
+}
+
 // mayHaveRun reports whether a server may have carried out a request that finished with this error, which may be nil.
 func mayHaveRun(err error) bool {
 	if refused, ok := errors.AsType[*refusal](err); ok {
@@ -40,7 +45,7 @@ func mayHaveRun(err error) bool {
 		return p != errReconnected
 	}
 	// The proxy's other errors mean that it has not sent the request, or that the server refused its token.
-	afterSending := []error{proxy.ErrUnreachable, proxy.ErrTimeout, context.DeadlineExceeded, context.Canceled}
+	afterSending := []error{proxy.ErrUnreachable, proxy.ErrTimeout, proxy.ErrWithdrawn, context.DeadlineExceeded, context.Canceled}
 	return err == nil || slices.ContainsFunc(afterSending, func(target error) bool { return errors.Is(err, target) })
 }
 
@@ -83,7 +88,7 @@ func (x *exchange) failedCall(ctx context.Context, c *connection, err error, o o
 			p.Advice += " " + x.whoCanConsent(c, err)
 		}
 	}
-	lines := []string{c.title() + ": " + p.Error() + outcomeSentences[o]}
+	lines := []string{c.title() + ": " + p.withOutcome(o)}
 	if p.Answer != nil {
 		lines = append(lines, untrustedAnswerNotice, string(encode(fields{"untrusted_answer": p.Answer})))
 	}

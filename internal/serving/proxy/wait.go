@@ -72,6 +72,9 @@ func (p *Proxy) exchangeWaiting(req *http.Request, f *forward) (*http.Response, 
 		if err := p.awaitTurn(req, f, queued); err != nil {
 			return nil, f.giveUp(req.Context(), err)
 		}
+		if f.status != 0 && p.OnResponse != nil { // [Proxy.count] sees only the last attempt.
+			p.OnResponse(f.target.integration.ID, f.status, f.latency)
+		}
 		f.status = 0
 		res, err := p.exchange(req.Clone(req.Context()), f)
 		if err != nil {

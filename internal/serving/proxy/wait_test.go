@@ -210,3 +210,16 @@ func TestARepeatIsSignedAgain(t *testing.T) {
 		t.Errorf("%d %s: %v", answer.Code, answer.Body, err)
 	}
 }
+
+func TestEachAttemptCountsAsARequest(t *testing.T) {
+	withRefusingAPI(t, "github", tooManyFor3s, func(t *testing.T, p *Proxy, _ *refusingAPI) {
+		var statuses []int
+		p.OnResponse = func(_ string, status int, _ time.Duration) { statuses = append(statuses, status) }
+		if _, err := (call{method: http.MethodGet, path: "items", header: waitAMinute}).to(t, p); err != nil {
+			t.Fatal(err)
+		}
+		if want := []int{http.StatusTooManyRequests, http.StatusOK}; !slices.Equal(statuses, want) {
+			t.Errorf("counted %v, want %v", statuses, want)
+		}
+	})
+}

@@ -46,3 +46,23 @@ func TestAgentInALoopIsCountedInAFewEntries(t *testing.T) {
 		}
 	})
 }
+
+func TestCallThatLosesItsRightUnderWayIsNotCalledRefused(t *testing.T) {
+	var disconnect func()
+	api := func(_ http.ResponseWriter, r *http.Request) {
+		disconnect()
+		<-r.Context().Done()
+	}
+	withNode(t, api, func(t *testing.T, n node) {
+		n.putAPI("crm")
+		spec := adasAgent("POST /**")
+		spec.Agent = "bot"
+		agent := n.NewKey(spec)
+		disconnect = func() { _, _ = n.Admin.Disconnect(t.Context(), "acme/ada-crm") }
+		n.connect("ada", "crm")
+		n.Call("n1", agent, "POST /v1/proxy/acme/ada-crm/contacts", "{}")
+		n.connect("ada", "crm")
+		n.wantFailure(agent, write, `{"account":"crm","method":"POST","path":"/contacts"}`, `may have been carried out`)
+		n.wantCalls(map[string]int{"acme/ada-crm||POST|failed": 1, "acme/ada-crm|" + write + "|POST|failed": 1})
+	})
+}

@@ -27,7 +27,14 @@ type node struct {
 func withNode(t *testing.T, providers http.HandlerFunc, test func(*testing.T, node)) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		test(t, node{nodetest.Start(t, nodetest.Options{Alone: true, Providers: nodetest.Serve(providers)}), t, time.Now()})
+		transport := nodetest.RoundTripFunc(func(r *http.Request) (*http.Response, error) {
+			res, err := nodetest.Serve(providers).RoundTrip(r)
+			if r.Context().Err() != nil { // A real transport has no answer to a cancelled request.
+				return nil, r.Context().Err()
+			}
+			return res, err
+		})
+		test(t, node{nodetest.Start(t, nodetest.Options{Alone: true, Providers: transport}), t, time.Now()})
 	})
 }
 

@@ -8,15 +8,20 @@ import (
 )
 
 // Clip returns a copy of the beginning of a text that takes at most limit bytes in JSON, and reports whether that is
-// the whole text. It drops control characters and Unicode's tag characters, which a model reads and a person does
-// not see.
+// the whole text. It replaces each run of control characters and of Unicode's tag characters, which a model reads and a
+// person does not see. To drop them could join the parts of a secret that a mask has not recognised.
 func Clip(text string, limit int) (kept string, whole bool) {
 	var out strings.Builder
+	wasInvisible := false
 	size := 0
-	for _, r := range strings.TrimSpace(text) {
+	for _, r := range strings.ReplaceAll(strings.TrimSpace(text), "\r\n", "\n") {
 		isTag := r >= 0xe0000 && r <= 0xe007f
-		if isTag || unicode.IsControl(r) && r != '\n' && r != '\t' {
+		isInvisible := isTag || unicode.IsControl(r) && r != '\n' && r != '\t'
+		if isInvisible && wasInvisible {
 			continue
+		}
+		if wasInvisible = isInvisible; isInvisible {
+			r = utf8.RuneError
 		}
 		size += encodedSize(r)
 		if size > limit {

@@ -13,7 +13,8 @@ func TestTextsAndNamesStayWithinTheirLimit(t *testing.T) {
 		{"123456789", "12345678", "12345…"},
 		{"ééééé", "éééé", "éé…"},
 		{"a\nb", "a\nb", "a\ufffdb"},
-		{"a\x1b\U000e0041b", "ab", "a\ufffd\ufffdb"},
+		{"a\x1b\U000e0041b", "a\ufffdb", "a\ufffd\ufffdb"},
+		{"a\r\nb", "a\nb", "a\ufffd\ufffdb"},
 		{"a\xffb", "a\ufffdb", "a\ufffdb"},
 		{"ab<<", "ab<", "ab…"},
 	} {
