@@ -280,8 +280,9 @@ function place(menu, button) {
  * @property {boolean} [announced] whether the page has got its grantd-change
  */
 
-// Without a popup, the person leaves the page. So the tab's storage has the attempt, with the page's URL (href), the
-// tenant, and whether the element was an alert. It stays there, because Back can lead to the provider once more.
+// Without a popup the person leaves the page, and beside one they may reload it. So the tab's storage has the attempt,
+// with the page's URL (href), the tenant, and whether the element was an alert. It stays there, because Back can lead to
+// the provider once more.
 const TRIP = 'grantd-trip'
 
 // trip returns what the tab remembers, after storing a value if there is one. Browsers can forbid storage.
@@ -876,7 +877,10 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
   // #button returns a button whose label tells screen readers which row it is about.
   #button(parts, text, about, act) {
     const ariaLabel = `${this.#text(text)}: ${about}`
-    return part('button', parts, { ariaLabel, onclick: () => act(ariaLabel) }, this.#text(text))
+    const onclick = (event) => {
+      if (event.detail < 2) act(ariaLabel) // A double click would open two popups.
+    }
+    return part('button', parts, { ariaLabel, onclick }, this.#text(text))
   }
 
   // #menu returns a button, and the menu with the less usual actions that it opens.
@@ -939,13 +943,13 @@ class GrantdConnections extends (globalThis.HTMLElement ?? Object) {
       const [tenant, account] = link.account.split('/')
       const attempt = { id: link.id, target, account, wasActive: existing?.state === 'active', until: Date.parse(link.expires_at) }
       this.#begin(attempt)
+      trip(Object.assign(attempt, { href: location.href, tenant, alert: this.#isSet('alert') }))
       this.#returned = false
       this.#loadIn(OFTEN)
       if (popup) {
         popup.location = link.url
         return this.#say('continueThere', [], ...this.#signInAs(existing))
       }
-      trip(Object.assign(attempt, { href: location.href, tenant, alert: this.#isSet('alert') }))
       location.assign(link.url)
     } catch (error) {
       closePopup()

@@ -116,8 +116,8 @@ func (c *Connect) offer(ctx context.Context, name string, r *record, out *Result
 }
 
 // Choose records that the person has chosen the organisations with some numbers, counted from 1. state is
-// [Result.ChoiceState], and browser the mark of the browser that has consented. The first choice counts. The result leads
-// back to the callback, which shows the outcome, or the choices again after a wrong number. [ErrNoLink]: this browser was
+// [Result.ChoiceState], and browser the mark of the browser that has consented. The first choice counts, and another one gets a
+// page that says so. Otherwise the result leads back to the callback, which shows the outcome, or the choices again after a wrong number. [ErrNoLink]: this browser was
 // offered no choice.
 func (c *Connect) Choose(ctx context.Context, state, browser string, numbers ...int) (Result, error) {
 	secret, name, ok := splitState(state)
@@ -141,6 +141,11 @@ func (c *Connect) Choose(ctx context.Context, state, browser string, numbers ...
 	if err != nil {
 		return Result{}, err
 	}
+	if r.hasOtherChoice(numbers) {
+		out := c.result(ctx, name, r, caller{browser: browser, secret: secret})
+		out.IsIgnored = true
+		return out, nil
+	}
 	out := Result{Outcome: OutcomePending, ReturnURL: c.public + "/callback?" + url.Values{"state": {state}}.Encode()}
 	if r.ConfirmURL == "" && r.offeredChoice(r.find(secret)) && r.Held.Step == stepTaken {
 		a, err := c.storeHeld(ctx, name, r)
@@ -150,6 +155,15 @@ func (c *Connect) Choose(ctx context.Context, state, browser string, numbers ...
 		out.Account = a.Ref
 	}
 	return out, nil
+}
+
+// hasOtherChoice reports whether an earlier form has chosen other organisations.
+func (r *record) hasOtherChoice(numbers []int) bool {
+	h := r.Held
+	if h == nil || h.Choice == 0 {
+		return false
+	}
+	return !slices.Equal(append([]int{h.Choice}, h.FurtherChoices...), slices.Compact(slices.Sorted(slices.Values(numbers))))
 }
 
 // choose records a choice, if it is the first valid one and comes in time. It reports whether the record has changed.

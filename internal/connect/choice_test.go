@@ -40,7 +40,10 @@ func TestThePersonChoosesAnOrganisation(t *testing.T) {
 			r.wantGrants(0, 0, 1)
 			r.wantStatus(v.link, "pending crm")
 			time.Sleep(ConfirmTTL - time.Second)
-			once, twice := r.pick(v, 2), r.pick(v, 1)
+			once, twice := r.pick(v, 2), r.pick(v, 2)
+			if other, err := r.Choose(t.Context(), v.params.Get("state"), v.browser, 1); err != nil || !other.IsIgnored || other.ReturnURL != once.ReturnURL {
+				t.Errorf("another choice gets %+v, %v", other, err)
+			}
 			if once.Outcome != OutcomeDone || once.ReturnURL != twice.ReturnURL {
 				t.Fatalf("%+v, and then %+v", once.Result, twice.Result)
 			}

@@ -15,7 +15,7 @@ import (
 var (
 	// ErrWrongUser means that the link was made for another user or tenant than the confirmation names.
 	ErrWrongUser = errors.New("the link was made for somebody else")
-	// ErrNotHeld means that the link was not confirmed in time, or that its grant was dropped before.
+	// ErrNotHeld means that the link was not confirmed in time, or that its grant was dropped or replaced.
 	ErrNotHeld = errors.New("the link no longer holds a grant")
 )
 
@@ -62,7 +62,9 @@ func (c *Connect) Confirm(ctx context.Context, by Confirmation) (Confirmed, erro
 	case h.Step == stepTaken:
 		a, err = c.storeHeld(ctx, name, r)
 	case h.Step == stepDone:
-		a, err = c.accounts.Account(ctx, r.connectedRef())
+		if a, err = c.accounts.Account(ctx, r.connectedRef()); err == nil && r.wasTakenOver(&a) {
+			err = ErrNotHeld
+		}
 	case h.Reason == string(OutcomeDuplicate) && r.Duplicate == "":
 		err = intake.ErrConnectedElsewhere
 	case h.Reason == string(OutcomeDuplicate):

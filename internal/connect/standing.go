@@ -17,6 +17,10 @@ const (
 	OutcomeNotConfirmed Outcome = "not_confirmed"        // the application has not confirmed the link in time
 )
 
+// secondTapWindow is how long after a success another answer to its flow counts as the same consent. A provider issues a
+// code for each tap on its button.
+const secondTapWindow = 5 * time.Second
+
 // caller is what a request says about its browser.
 type caller struct {
 	browser string // the mark in its cookie; empty: it has none
@@ -84,7 +88,8 @@ func (s *snapshot) decide() standing {
 		out.ending, out.keepsAccount = named.flow.failure(), true // The person must learn with whom to sign in.
 		return out
 	}
-	out.isIgnored = asksForRest || s.bringsNewAnswer(named.flow)
+	isSecondTap := isNamed && named.flow == winner.flow && out.outcome == OutcomeDone && s.now.Sub(s.link.UsedAt) < secondTapWindow
+	out.isIgnored = asksForRest || s.bringsNewAnswer(named.flow) && !isSecondTap
 	return out
 }
 

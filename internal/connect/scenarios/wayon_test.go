@@ -6,6 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/grantd/grantd/internal/node/nodetest"
 	"github.com/grantd/grantd/tests/support/httpbrowser"
 	"github.com/grantd/grantd/wire"
 )
@@ -86,12 +87,36 @@ func TestASecondKeyIsNotTakenForTheFirst(t *testing.T) {
 	})
 }
 
-func TestAnOldPageDoesNotNameTheSuccessor(t *testing.T) {
+func TestADoubleTapAtTheProviderIsOneConsent(t *testing.T) {
+	t.Parallel()
+	withConnectedBooks(t, "workspace", func(w *walk, ann *tabs) {
+		w.invite(wire.NewLink{Account: "books", ConfirmURL: nodetest.App + "/confirm"})
+		first := w.connect(ann, "ann.a.read+write")
+		provider := ann.pages[len(ann.pages)-2]
+		if second := w.answer(ann, provider, "ann.a.read+write"); second.URL.String() != first.URL.String() {
+			w.T.Errorf("the second tap: %s", second)
+		}
+		time.Sleep(10 * time.Second)
+		w.want(w.answer(ann, provider, "bea.a.read+write"), "changed nothing", "One more step")
+	})
+}
+
+func TestAnOldLinkDoesNotNameTheSuccessor(t *testing.T) {
 	t.Parallel()
 	withConnectedBooks(t, "choice", func(w *walk, ann *tabs) {
+		w.invite(wire.NewLink{Account: "books", ConfirmURL: nodetest.App + "/confirm"})
+		code := wire.Secret(w.connect(ann, "ann.a.read+write").URL.Query().Get("code"))
+		_, err := w.Confirm("n1", code, "ann")
+		w.Must(err)
+		time.Sleep(time.Second)
+
 		w.invite(wire.NewLink{Account: "books", AllowOtherIdentity: true})
 		w.want(w.connect(w.browser("bea"), "bea.a.read+write"), "is connected", "b***@")
-		w.want(w.fetch(ann.Browser, ann.requests[2]), "used already")
+		for _, callback := range []formRequest{ann.requests[2], ann.requests[5]} {
+			w.want(w.fetch(ann.Browser, callback), "used already")
+		}
+		_, err = w.Confirm("n1", code, "ann")
+		wantProblem(t, err, wire.CodeLinkExpired)
 	})
 }
 

@@ -2,6 +2,7 @@ package connectpage
 
 import (
 	"net/http"
+	"strings"
 
 	"github.com/grantd/grantd/internal/connect"
 )
@@ -19,15 +20,22 @@ func PopupResult(r connect.Result, accept string) (Page, error) {
 	if err != nil {
 		return p, err
 	}
-	if r.Outcome != connect.OutcomeDuplicate && r.Outcome != connect.OutcomeOtherIdentity {
-		p.Closes = p.Connected && !r.IsIgnored
+	t, err := textsFor(accept)
+	if err != nil {
+		return p, err
+	}
+	closeIt := t.message("done")[1]
+	if r.Outcome == connect.OutcomeDuplicate || r.Outcome == connect.OutcomeOtherIdentity {
+		p.Text = []string{p.Text[0], closeIt}
+		p.Form, p.Next, p.Closes = nil, nil, true
 		return p, nil
 	}
-	closing, err := Closing(accept)
-	p.Text = []string{p.Text[0], closing.Title}
-	p.Form, p.Next = nil, nil
-	p.Closes = true
-	return p, err
+	inOpener := strings.NewReplacer(t.text("new_link"), closeIt) // Nobody has sent this link, and the opener makes another.
+	for i, line := range p.Text {
+		p.Text[i] = inOpener.Replace(line)
+	}
+	p.Small, p.Closes = inOpener.Replace(p.Small), p.Connected && !r.IsIgnored
+	return p, nil
 }
 
 // Closing closes a popup whose opener shows the result.

@@ -1,6 +1,7 @@
 package connectpage
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/grantd/grantd/internal/connect"
@@ -23,6 +24,15 @@ func TestPopupEitherClosesOrAsks(t *testing.T) {
 		}
 		if p, err := Result(c.result, "en"); err != nil || p.Closes {
 			t.Errorf("%s outside a popup: %+v, %v", c.result.Outcome, p, err)
+		}
+	}
+}
+
+func TestPopupLeadsToItsOpenerForAnotherLink(t *testing.T) {
+	for _, r := range []connect.Result{{Outcome: connect.OutcomeDone, Missing: []connect.Scope{{Name: "read"}}}, {Outcome: connect.OutcomeLate}} {
+		p, err := PopupResult(r, "en")
+		if text := strings.Join(p.Text, " ") + p.Small; err != nil || strings.Contains(text, "sent you") || !strings.Contains(text, "close this window") {
+			t.Errorf("%s: %q, %v", r.Outcome, text, err)
 		}
 	}
 }

@@ -60,9 +60,11 @@ async function note(step, element) {
 // openLink presses a button, and returns the window that shows the link.
 async function openLink(button) {
   const opening = phone ? page : page.waitForEvent('popup')
-  await press(button)
+  const windows = context.pages().length
+  await page.getByRole('button', { name: button, exact: typeof button === 'string' }).first().click({ clickCount: phone ? 1 : 2 })
   const there = await opening
   await there.waitForURL('**/connect/*')
+  if (context.pages().length > windows + 1) saw.faults.push('a double click opens two popups')
   return there
 }
 
@@ -105,7 +107,10 @@ for (const lang of ['de', 'es', 'fr', 'it', 'ja', 'nl', 'pl', 'pt', 'sv', 'en'])
   if ((await overflow(page)).pixels > 0) saw.faults.push(`${lang} is too wide`)
 }
 await page.reload() // Those loads have used up the session's rate limit.
-await connect(/^Reconnect/, 'Allow')
+const reconnecting = await openLink(/^Reconnect/)
+await reconnecting.getByRole('button').click()
+if (!phone) await page.reload() // beside the open popup
+await decide(reconnecting, 'Allow')
 await note('completed', status(/Connected$/))
 
 // The session expires.
