@@ -168,7 +168,11 @@ func (n *neighbourhood) size() (s size) {
 // measure returns the work for each of tenantRequests. It takes the lesser of two rounds, because periodic work, such
 // as a sweep, can fall into the time of any request.
 func (n *neighbourhood) measure() []work {
+	start := time.Now()
 	least := n.round()
+	// The check of the health would fall on the same request again if a round took about as long as its period.
+	const healthPeriod = 10 * time.Second
+	time.Sleep(healthPeriod - time.Since(start)%healthPeriod + healthPeriod/2)
 	for i, w := range n.round() {
 		least[i] = work{min(least[i].Scanned, w.Scanned), min(least[i].Allocations, w.Allocations)}
 	}
@@ -206,15 +210,35 @@ func (n *neighbourhood) awaitJobs() {
 	})
 }
 
-// caller says who sends a request. All but the browser are also the names of the variables with their keys.
+// caller says who sends a request. All but the browsers are also the names of the variables with their keys.
 type caller string
 
 const (
-	tenantAdmin caller = "admin" // a key with all permissions for the one tenant
-	operator    caller = "operator"
-	customer    caller = "session"
-	browser     caller = "browser" // It has cookies, and is signed in to the dashboard as tenantAdmin.
+	tenantAdmin     caller = "admin" // a key with all permissions for the one tenant
+	operator        caller = "operator"
+	customer        caller = "session"
+	browser         caller = "browser"            // It has cookies, and is signed in to the dashboard as tenantAdmin.
+	operatorBrowser caller = "operator's browser" // It is signed in as operator.
 )
+
+func (c caller) isBrowser() bool { return c == browser || c == operatorBrowser }
+
+// alsoAsOperator adds a copy of each read whose address names the tenant, for the operator. A tenant's key limits
+// every list by itself, and so hides a handler that does not pass the tenant on.
+func alsoAsOperator(requests []request) (all []request) {
+	operators := map[caller]caller{tenantAdmin: operator, browser: operatorBrowser}
+	for _, r := range requests {
+		all = append(all, r)
+		if strings.HasPrefix(r.line, "GET ") && strings.Contains(r.line, "$tenant") && operators[r.as] != "" {
+			r.as, r.saves = operators[r.as], ""
+			if r.reads != nil {
+				r.reads = readsWholeStatus
+			}
+			all = append(all, r)
+		}
+	}
+	return all
+}
 
 // request is a row of tenantRequests. In line and body, a variable such as $tenant stands for its value. $access and
 // $refresh are the tokens of a new grant.
@@ -238,11 +262,12 @@ var variable = regexp.MustCompile(`\$[a-z]+`)
 type visitor struct {
 	*neighbourhood
 	values  map[string]string
-	cookies map[string]*http.Cookie
+	cookies map[caller]map[string]*http.Cookie
 }
 
 func (n *neighbourhood) newVisitor(tenant string) *visitor {
-	return &visitor{n, map[string]string{"$tenant": tenant, "$operator": nodetest.AdminKey}, make(map[string]*http.Cookie)}
+	cookies := map[caller]map[string]*http.Cookie{browser: {}, operatorBrowser: {}}
+	return &visitor{n, map[string]string{"$tenant": tenant, "$operator": nodetest.AdminKey}, cookies}
 }
 
 func (v *visitor) expand(text string) string {
@@ -262,8 +287,10 @@ func (v *visitor) send(r request) {
 	if isRefused := w.Code >= http.StatusBadRequest; w.Code != r.status && (isRefused || r.status != 0) {
 		v.T.Errorf("%s, as %s: %d %.400s", r.line, r.as, w.Code, mainPart(answer))
 	}
-	for _, cookie := range w.Result().Cookies() {
-		v.cookies[cookie.Name] = cookie
+	if r.as.isBrowser() {
+		for _, cookie := range w.Result().Cookies() {
+			v.cookies[r.as][cookie.Name] = cookie
+		}
 	}
 	if page := w.Header().Get("Location"); strings.HasPrefix(page, nodetest.Issuer) {
 		v.agree(page)
@@ -293,7 +320,7 @@ func (v *visitor) newRequest(r request) *http.Request {
 	method, target, _ := strings.Cut(v.expand(r.line), " ")
 	body, contentType := v.expand(r.body), "application/json"
 	switch {
-	case r.as == browser:
+	case r.as.isBrowser():
 		body, contentType = body+"&token="+v.values["$form"], "application/x-www-form-urlencoded"
 	case strings.HasSuffix(target, ":import"):
 		contentType = wire.ImportType
@@ -301,8 +328,8 @@ func (v *visitor) newRequest(r request) *http.Request {
 	req := httptest.NewRequestWithContext(v.T.Context(), method, nodetest.PublicURL+target, strings.NewReader(body))
 	req.Header.Set("Content-Type", contentType)
 	switch r.as {
-	case browser:
-		for _, cookie := range v.cookies {
+	case browser, operatorBrowser:
+		for _, cookie := range v.cookies[r.as] {
 			req.AddCookie(cookie)
 		}
 	case customer:

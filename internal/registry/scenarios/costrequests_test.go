@@ -8,10 +8,10 @@ import (
 )
 
 // tenantRequests are the life of one tenant, in order. A new route needs a row here, or an entry in exemptRoutes.
-var tenantRequests = slices.Concat(
+var tenantRequests = alsoAsOperator(slices.Concat(
 	setUpRequests, consent(tenantAdmin), linkRequests, accountRequests, sessionRequests, keyRequests, webhookRequests,
 	integrationRequests, pageRequests, leavingRequests,
-)
+))
 
 // The costs that contributing/extending.md lists.
 
@@ -33,6 +33,9 @@ func comparesSecrets(added size) int64 { return added.webhooks }
 
 // The nodes' reports have a line for each webhook that has had deliveries in a group.
 func readsReports(added size) int64 { return added.webhooks * costShards }
+
+// An operator's status also judges every integration, API key and webhook.
+func readsWholeStatus(added size) int64 { return readsReports(added) + added.registry }
 
 // While an integration has never worked, its page looks among the events for the last attempt.
 func readsReportsAndEvents(added size) int64 { return readsReports(added) + added.events }
@@ -199,6 +202,8 @@ const webhookForm = "tenant=$tenant&url=https://hooks.test/page&event=*"
 
 var pageRequests = []request{
 	{as: browser, line: "POST /ui/signin", body: "key=$admin"},
+	{as: operatorBrowser, line: "POST /ui/signin", body: "key=$operator"},
+	{as: operatorBrowser, line: "GET /ui/keys/new", reads: readsWholeStatus}, // The next pages reuse the numbers in its menu.
 	{as: browser, line: "GET /ui/keys/new", saves: `name="token" value="(?P<form>[^"]+)"`},
 	{as: browser, line: "GET /ui/", reads: readsReports},
 	{as: browser, line: "GET /ui/search?q=crm"},
@@ -207,19 +212,24 @@ var pageRequests = []request{
 	{as: browser, line: "GET /ui/integrations", reads: readsReportsAndEvents},
 	{as: browser, line: "GET /ui/integrations/demo", reads: readsReports},
 	{as: browser, line: "GET /ui/events"},
+	{as: browser, line: "GET /ui/events?tenant=$tenant"},
 	{as: browser, line: "GET /ui/events/tenants?ids=$tenant"},
 	{as: browser, line: "GET /ui/tenants"},
 	{as: browser, line: "GET /ui/tenants/$tenant"},
 	{as: browser, line: "GET /ui/tenants/$tenant/users"},
 	{as: browser, line: "POST /ui/tenants/$tenant/name", body: "name=Renamed"},
-	{as: browser, line: "GET /ui/accounts", reads: readsReports},
+	{as: browser, line: "GET /ui/accounts"},
+	{as: browser, line: "GET /ui/accounts?tenant=$tenant"},
+	{as: browser, line: "GET /ui/accounts?tenant=$tenant&state=needs_reauth"},
 	{as: browser, line: "GET /ui/accounts.csv"},
+	{as: browser, line: "GET /ui/accounts.csv?tenant=$tenant"},
 	{as: browser, line: "GET /ui/accounts/$tenant/files", reads: readsReports},
 	{as: browser, line: "POST /ui/accounts/$tenant/files/link", reads: readsReports},
 	{as: browser, line: "POST /ui/accounts/$tenant/files/describe", reads: readsReports},
 	{as: browser, line: "POST /ui/accounts/$tenant/files/check", status: http.StatusBadRequest, reads: readsReports},
 	{as: browser, line: "POST /ui/accounts/$tenant/files/refresh", reads: readsReports},
 	{as: browser, line: "POST /ui/accounts/$tenant/files/disconnect", body: "sure=yes"},
+	{as: browser, line: "GET /ui/connect?tenant=$tenant"},
 	{as: browser, line: "GET /ui/connect?integration=demo"},
 	{as: browser, line: "POST /ui/connect", body: "integration=demo&tenant=$tenant&id=page"},
 	{as: browser, line: "GET /ui/connected?account=$tenant/crm"},
@@ -231,6 +241,8 @@ var pageRequests = []request{
 	{as: browser, line: "POST /ui/batches/$batch/stop"},
 	{as: browser, line: "POST /ui/batches/$batch/resume"},
 	{as: browser, line: "GET /ui/keys"},
+	{as: browser, line: "GET /ui/keys?tenant=$tenant"},
+	{as: browser, line: "GET /ui/keys/new?tenant=$tenant"},
 	{as: browser, line: "POST /ui/keys", body: "tenant=$tenant&permission=proxy"},
 	{as: browser, line: "POST /ui/keys/$key/delete"},
 	{as: browser, line: "POST /ui/keys/$key/delete", body: "sure=yes"},

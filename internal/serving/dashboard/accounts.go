@@ -1,6 +1,7 @@
 package dashboard
 
 import (
+	"context"
 	"html/template"
 	"maps"
 	"net/url"
@@ -79,7 +80,7 @@ func (v *visit) accounts() error {
 	if err := v.completeSearch(f, &b); err != nil {
 		return err
 	}
-	if b.Integrations, err = v.integrationList(); err != nil {
+	if b.Integrations, err = v.integrationList(f.Tenant); err != nil {
 		return err
 	}
 	if b.Total, err = v.countAccounts(f, len(b.Accounts), b.Next); err != nil {
@@ -226,11 +227,17 @@ func (v *visit) collect(f client.AccountFilter) (found []wire.Account, next stri
 	}
 }
 
-// integrationList returns the integrations that the key sees.
-func (v *visit) integrationList() (all []wire.Integration, err error) {
+// integrationList returns the integrations that the key sees. With a tenant, it leaves out those of other tenants.
+func (v *visit) integrationList(tenant string) (all []wire.Integration, err error) {
 	api := v.api()
+	read := api.Integrations
+	if tenant != "" {
+		read = func(ctx context.Context, cursor string, limit int) (wire.IntegrationList, error) {
+			return api.TenantIntegrations(ctx, tenant, cursor, limit)
+		}
+	}
 	for cursor := ""; ; {
-		list, err := api.Integrations(v.r.Context(), cursor, 1000)
+		list, err := read(v.r.Context(), cursor, 1000)
 		if err != nil {
 			return nil, err
 		}

@@ -125,12 +125,11 @@ func (v *visit) askToConnect() error {
 		values.Set("tenant", v.key.Tenant)
 	}
 	if values.Get("integration") == "" {
-		all, err := v.integrationList()
+		tenant := values.Get("tenant")
+		all, err := v.integrationList(tenant)
 		if err != nil {
 			return err
 		}
-		tenant := values.Get("tenant")
-		all = slices.DeleteFunc(all, func(in wire.Integration) bool { return tenant != "" && in.Tenant != "" && in.Tenant != tenant })
 		return v.show("connectwhere", "Connect an account", integrationChoice{all, tenant, v.operates()})
 	}
 	in, err := v.api().Integration(v.r.Context(), v.value("integration"))

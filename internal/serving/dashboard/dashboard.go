@@ -70,6 +70,7 @@ type Dashboard struct {
 	mux     *http.ServeMux
 	routes  routes
 	rebaser *strings.Replacer
+	badges  badgeCache
 }
 
 //go:embed pages assets

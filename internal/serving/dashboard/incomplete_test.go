@@ -41,6 +41,12 @@ func uncountedShard(w *apitest.World) {
 	}
 }
 
+// lostQuorum also lets the numbers expire that the menu reuses.
+func lostQuorum(w *apitest.World) {
+	w.Fail = model.ErrNoQuorum
+	time.Sleep(30 * time.Second)
+}
+
 func slowEvents(w *apitest.World) { w.Events.Takes.Store(int64(time.Minute)) }
 
 func unreadableEvents(w *apitest.World) {
@@ -73,7 +79,7 @@ func TestAPageIsCompleteOrSaysSo(t *testing.T) {
 		{uncountedShard, showStatus, "may be missing, because the accounts of 1 of 2 shards"},
 		{slowEvents, showAttempts, "no time to read all events"},
 		{unreadableEvents, showAttempts, "some events cannot be read"},
-		{func(w *apitest.World) { w.Fail = model.ErrNoQuorum }, []string{"/ui/providers"}, "The findings could not be counted"},
+		{lostQuorum, []string{"/ui/providers"}, "The findings could not be counted"},
 		{func(w *apitest.World) { w.Records[model.Ref{Tenant: "acme", ID: "gh"}].Replica = true }, []string{"/ui/tenants/acme"}, "The newest events may be missing"},
 		{manyAccounts, []string{"/ui/tenants/acme"}, "has read only the newest history"},
 		{manyAccounts, []string{"/ui/search?q=Rockets"}, "More may match"},

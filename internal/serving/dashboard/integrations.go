@@ -13,7 +13,7 @@ import (
 
 // integrations answers GET /ui/integrations.
 func (v *visit) integrations() error {
-	all, err := v.integrationList()
+	all, err := v.integrationList("")
 	if err != nil {
 		return err
 	}

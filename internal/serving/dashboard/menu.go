@@ -63,6 +63,9 @@ func (v *visit) findingsByPage() (counts map[string]int, isCounted bool) {
 	}
 	st := v.knownStatus
 	if st == nil {
+		if counts, found := v.d.badges.get(v.session.Token); found {
+			return counts, true
+		}
 		ctx, cancel := context.WithTimeout(v.r.Context(), badgeTimeout)
 		defer cancel()
 		read, err := v.api().Status(ctx)
@@ -83,5 +86,6 @@ func (v *visit) findingsByPage() (counts map[string]int, isCounted bool) {
 			counts["/ui/cluster"]++
 		}
 	}
+	v.d.badges.put(v.session.Token, counts)
 	return counts, true
 }

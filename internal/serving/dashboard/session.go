@@ -120,6 +120,9 @@ func (d *Dashboard) signedIn(page func(*visit) error) http.Handler {
 			v.fail(err)
 			return
 		}
+		if r.Method == http.MethodPost { // The change may resolve a finding.
+			d.badges.forget(s.Token)
+		}
 		if err := v.once(page); err != nil {
 			v.fail(err)
 		}
