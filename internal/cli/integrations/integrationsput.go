@@ -49,7 +49,8 @@ func integrationsPut() command.Command {
 		Args:  []string{"ID"},
 		Short: "create an integration, or change the fields that you name",
 		Long: `Fields that you do not name stay as they are; --clear removes a field. A change of provider
-removes the integration's scopes and its settings for the previous provider.
+or of --mcp-url removes the integration's scopes and its settings for the previous one, except how an
+MCP server takes its API keys.
 
 The client secret is never taken from the command line. It comes from $` + envvar.ClientSecret + `, from the first line of standard input with --secret-stdin, or is asked for on a terminal. If
 none is given, an existing integration keeps its secret.
@@ -307,10 +308,13 @@ func (o *putFlags) changeBranding(n *wire.NewIntegration) {
 	n.Branding = &wire.Branding{LogoURL: cmp.Or(o.logoURL, b.LogoURL), Color: cmp.Or(o.color, b.Color)}
 }
 
-// changeProvider removes the settings of the previous provider if another one, or
-// another MCP server, is named.
+// credentialSettings say how an MCP server without OAuth takes the credentials that its accounts have.
+var credentialSettings = []string{"connect_by", "inputs", "api_credential"}
+
+// changeProvider removes the settings of the previous provider if another one, or another MCP server, is named. The
+// accounts keep their credentials, so a server at a new address keeps the credentialSettings.
 func (o *putFlags) changeProvider(n *wire.NewIntegration) {
-	was := n.MCPURL + n.Provider
+	was, wasMCP := n.MCPURL+n.Provider, n.MCPURL != ""
 	switch {
 	case o.provider != "":
 		n.Provider, n.MCPURL = o.provider, ""
@@ -318,7 +322,10 @@ func (o *putFlags) changeProvider(n *wire.NewIntegration) {
 		n.Provider, n.MCPURL = "", o.mcpURL
 	}
 	if n.MCPURL+n.Provider != was {
-		n.Settings = nil
+		isMovedServer := wasMCP && n.MCPURL != ""
+		maps.DeleteFunc(n.Settings, func(name string, _ json.RawMessage) bool {
+			return !isMovedServer || !slices.Contains(credentialSettings, name)
+		})
 		n.Scopes = nil
 		n.ScopeDescriptions = nil
 		if n.MCPURL != "" {

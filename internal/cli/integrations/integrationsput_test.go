@@ -55,6 +55,26 @@ func TestWhatIsNotNamedOfAnIntegrationStays(t *testing.T) {
 	}
 }
 
+func TestAnMCPServerAtANewAddressKeepsHowItTakesKeys(t *testing.T) {
+	const old, moved = "https://old.example/mcp", "https://new.example/mcp"
+	for _, c := range []struct {
+		from  wire.NewIntegration
+		flags putFlags
+		want  int
+	}{
+		{wire.NewIntegration{MCPURL: old}, putFlags{mcpURL: old}, 4},
+		{wire.NewIntegration{MCPURL: old}, putFlags{mcpURL: moved}, 3},
+		{wire.NewIntegration{MCPURL: old}, putFlags{provider: "github"}, 0},
+		{wire.NewIntegration{Provider: "custom"}, putFlags{mcpURL: moved}, 0},
+	} {
+		n := c.from
+		n.Settings = map[string]json.RawMessage{"connect_by": nil, "inputs": nil, "api_credential": nil, "token_url": nil}
+		if c.flags.changeProvider(&n); len(n.Settings) != c.want {
+			t.Errorf("from %s%s to %s%s keeps %v", c.from.MCPURL, c.from.Provider, n.MCPURL, n.Provider, n.Settings)
+		}
+	}
+}
+
 func TestAClientCertificateIsShownWithItsExpiry(t *testing.T) {
 	for year, want := range map[int]string{2001: "CN=app, expired 2001-02-03", 2201: "CN=app, expires 2201-02-03"} {
 		var i wire.Integration
