@@ -76,7 +76,7 @@ func useProduct(a rig.SignedAccount, p *product) {
 	browser.Run(a.T, "connections.mjs", map[string]any{"executable": browser.Executable, "product": p.url + "/", "pictures": a.T.ArtifactDir(), "logins": map[string]string{"ada": "user-1", "bea": "user-2"}}, &seen)
 	for page, want := range map[string]string{
 		"ended": "Needs your permission again", "open": "Continue in the new window.", "closed": "Not connected yet.", "again": "127.0.0.1: Connected", "phone": "Needs your permission again",
-		"popup": "erneut verbinden", "used": "schon benutzt",
+		"popup": "erneut verbinden", "used": "ist verbunden",
 	} {
 		if !strings.Contains(seen.Texts[page], want) {
 			a.T.Errorf("%s: the page reads %q, want %q in it", page, seen.Texts[page], want)

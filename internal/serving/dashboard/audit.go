@@ -85,7 +85,8 @@ func (auditBody) Account(e wire.AuditEntry) wire.Account {
 
 // Local shows a time in the page's zone.
 func (b auditBody) Local(t time.Time) template.HTML {
-	return timeTag(wire.At(t), t.In(b.Zone).Format("2 Jan, 15:04:05 ")+b.Zone.String())
+	zone := ` <span class="id">` + template.HTMLEscapeString(b.Zone.String()) + `</span>` // A long name must be able to wrap.
+	return timeTag(wire.At(t), t.In(b.Zone).Format("2 Jan, 15:04:05")) + template.HTML(zone)
 }
 
 // Bound shows an end of the period in the page's zone.

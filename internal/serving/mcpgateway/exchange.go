@@ -257,7 +257,7 @@ func (x *exchange) errorOf(err error) *rpcError {
 // keyCheckInterval is how often the key of a long request is checked again.
 const keyCheckInterval = time.Second
 
-var errKeyEnded = &problem{Code: wire.CodeUnauthorized, Detail: "The API key expired or was deleted during this request. If the request called a tool, the server may have carried it out."}
+var errKeyEnded = &problem{Code: wire.CodeUnauthorized, Detail: "The API key expired, or was changed or deleted, during this request. If the request called a tool, the server may have carried it out."}
 
 // whileKeyWorks runs fn, and cancels it when the client leaves or its key stops working. A key that has
 // stopped working gets no result. Meanwhile the client is sent signs of life, because load balancers
