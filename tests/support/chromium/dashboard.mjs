@@ -111,7 +111,7 @@ const steps = {
     await other.goto(new URL('/ui/accounts/' + leaving, url).href)
     await other.getByRole('button', { name: 'Disconnect…' }).click()
     await other.getByRole('button', { name: 'Disconnect' }).click()
-    saw.texts.disconnected = await other.getByRole('status').innerText()
+    saw.texts.disconnected = await other.getByText('Its credentials are destroyed').innerText()
     await other.close()
     const row = page.getByRole('row', { name: 'Account disconnected' })
     await row.filter({ hasText: '株式会社' }).waitFor() // the tenant's name comes a moment later
