@@ -85,7 +85,7 @@ func (c *columns) stored() [][]byte {
 }
 
 func hasCalls(r Record) bool {
-	return slices.ContainsFunc(r.Entries, func(e Entry) bool { return e.Outcome != "" })
+	return slices.ContainsFunc(r.Entries, func(e Entry) bool { return e.Tool+e.Method+e.Outcome != "" || e.Calls != 0 })
 }
 
 // advance returns the column of the next value.
