@@ -119,7 +119,7 @@ func TestASyncOfTwentyPagesNeedsNoRetries(t *testing.T) {
 			answers, latency := r.Metric("grantd_proxy_requests_total", crm), r.Metric("grantd_proxy_latency_seconds_sum", crm)
 			queued := r.Metric("grantd_proxy_rate_limited_total", crm, `outcome="queued"`)
 			waits := r.Metric("grantd_proxy_rate_limit_wait_seconds_count", crm, `outcome="released"`)
-			if answers != 20 || fmt.Sprintf("%.2f", latency) != "0.80" || int(queued) != r.api.refused || waits < queued {
+			if int(answers) != 20+r.api.refused || fmt.Sprintf("%.2f", latency/answers) != "0.04" || int(queued) != r.api.refused || waits < queued {
 				t.Errorf("the metrics have %v answers in %v s, %v refusals and %v waits", answers, latency, queued, waits)
 			}
 		})
