@@ -19,7 +19,7 @@ const (
 
 // secondTapWindow is how long after a success another answer to its flow counts as the same consent. A provider issues a
 // code for each tap on its button.
-const secondTapWindow = 5 * time.Second
+const secondTapWindow = 3 * time.Second
 
 // caller is what a request says about its browser.
 type caller struct {

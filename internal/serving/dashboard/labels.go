@@ -63,7 +63,7 @@ var lines = map[string]string{
 	"refresh_retried": "The old refresh token was sent once more", "refresh_outcome_lost": "The new refresh token was lost", "refresh_discarded": "An answer came too late and was dropped",
 	"retry_scheduled":  "A retry with the refused credential was scheduled",
 	"refusal_believed": "The refusal is probably no mistake, so the customer should reconnect",
-	"disconnected":     "Disconnected", "revoked": "The provider ended the grant", "revocation_skipped": "The grant was not revoked at the provider", "grant_released": "The grant was released",
+	"disconnected":     "Disconnected", "revoked": "The grant was revoked at the provider", "revocation_skipped": "The grant was not revoked at the provider", "grant_released": "The grant was released",
 	"revocation_failed": "The provider did not end the grant", "refresh_token_expiring": "The refresh token ends soon", "credential_expiring": "The credential ends soon", "token_handed_out": "An AI agent got a token",
 	"link_denied": "No consent was given: the customer declined, or needs an approval", "link_failed": "Connecting through a link failed", "link_expired": "A connect link was opened too late",
 	"adopting": "The system that refreshes it was told to stop", "adopted": "grantd refreshes it from now on", "handed_back": "Another system refreshes it from now on",
