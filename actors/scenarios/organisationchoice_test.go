@@ -119,6 +119,28 @@ func TestAnAccountGetsOnlyThoseOfAPersonsOrganisationsThatAreMeantForIt(t *testi
 	})
 }
 
+func TestAPersonChoosesWhereverARequestSelectsTheOrganisation(t *testing.T) {
+	const list = `"holder_id": "request.sub", "facts_request": {"url": "https://api.example/me", "list_path": "companies", "fields": {"company": "id"}}`
+	for _, id := range []string{"{company}", "element.id"} {
+		for _, place := range []string{
+			`"api_base_url": "https://api.example/o/{company}"`,
+			`"api_base_url": "https://{company}.api.example"`,
+			`"api_base_url": "https://api.example", "api_base_urls": ["https://files.example/{company}/v1"]`,
+			`"api_base_url": "https://api.example", "organisation_patterns": ["?company={id}"]`,
+		} {
+			t.Run(id+place, func(t *testing.T) {
+				withProfiles(t, 1, func(_ *testing.T, r *profiles) {
+					r.integrate("crm", consentEndpoints, list, place, `"organisation_id": "`+id+`"`)
+					r.change(func(p *companyProvider) { p.companies = []string{"c1", "c2"} })
+					r.consentAndTick(wire.NewLink{Tenant: "globex", Account: "second"}, []bool{false, false}, 2)
+					r.wantFound("organisation_id=c1")
+					r.wantFound("fact=company:c1")
+				})
+			})
+		}
+	}
+}
+
 func TestALinkFailsWhileThePersonsOrganisationsCannotBeListed(t *testing.T) {
 	withProfiles(t, 1, func(t *testing.T, r *profiles) {
 		r.integrate("crm", consentEndpoints, personListRules)

@@ -12,7 +12,7 @@ import (
 
 func companyEntry() *catalog.Provider {
 	p := &catalog.Provider{APIBaseURL: "https://api.example/{company}"}
-	p.FactsRequest = &catalog.FactsRequest{Fields: map[string]string{"company": "id"}}
+	p.FactsRequest = &catalog.FactsRequest{Fields: map[string]string{"company": "id"}, Match: map[string]string{"consent": "consent"}}
 	p.OrganisationID, p.OrganisationName = []string{"{company}"}, []string{"element.name"}
 	return p
 }

@@ -2,7 +2,6 @@ package profile
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/grantd/grantd/internal/providers/catalog"
 	"github.com/grantd/grantd/internal/providers/catalog/apibase"
 	"github.com/grantd/grantd/internal/providers/catalog/factrules"
+	"github.com/grantd/grantd/internal/providers/catalog/organisationrules"
 )
 
 // A provider's list may have organisations that the person has connected for other accounts, also for those of other
@@ -180,12 +180,9 @@ func OrganisationFact(entry *catalog.Provider) string {
 	if !factrules.Of(entry).RequestsFacts() {
 		return ""
 	}
-	fields := entry.FactsRequest.Fields
 	for _, source := range entry.OrganisationID {
-		for _, name := range slices.Sorted(maps.Keys(fields)) {
-			if source == "{"+name+"}" || source == catalog.InElement+fields[name] {
-				return name
-			}
+		if fact := organisationrules.FactOf(entry, source); entry.FactsRequest.Fields[fact] != "" {
+			return fact
 		}
 	}
 	return ""

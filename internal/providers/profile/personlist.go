@@ -1,6 +1,9 @@
 package profile
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/providers/catalog"
 	"github.com/grantd/grantd/internal/providers/catalog/organisationrules"
@@ -15,7 +18,14 @@ import (
 // credential that a customer has entered was made for the account, with all that it opens.
 func ListsAllOfPerson(entry *catalog.Provider) bool {
 	hasUnmatchedList := entry.FactsRequest != nil && len(entry.FactsRequest.Match) == 0 && len(entry.OrganisationID) > 0
-	return hasUnmatchedList && !entry.ConnectBy.EntersValues() && organisationrules.PlacesOf(entry) != nil
+	return hasUnmatchedList && !entry.ConnectBy.EntersValues() && (organisationrules.PlacesOf(entry) != nil || hasBaseForEach(entry))
+}
+
+// hasBaseForEach reports whether each organisation has a base URL of its own, by which a request selects it.
+func hasBaseForEach(entry *catalog.Provider) bool {
+	fact := OrganisationFact(entry)
+	hasFact := func(base string) bool { return strings.Contains(base, "{"+fact+"}") }
+	return fact != "" && (hasFact(entry.APIBaseURL) || slices.ContainsFunc(entry.APIBaseURLs, hasFact))
 }
 
 // coversLogin reports whether an account without an organisation of its own has [model.Profile.Unassigned].

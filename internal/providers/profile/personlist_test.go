@@ -12,7 +12,7 @@ import (
 
 func personListEntry() *catalog.Provider {
 	entry := companyEntry()
-	entry.OrganisationPatterns = []string{"/{id}"}
+	entry.FactsRequest.Match = nil // Only its base URL says that a request selects the organisation.
 	return entry
 }
 

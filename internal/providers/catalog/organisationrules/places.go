@@ -4,6 +4,7 @@
 package organisationrules
 
 import (
+	"maps"
 	"net/url"
 	"slices"
 	"strings"
@@ -87,12 +88,12 @@ func patternsOfBases(p *catalog.Provider) (all []pathPattern) {
 	bases := append([]string{p.APIBaseURL}, p.APIBaseURLs...)
 	for _, base := range bases {
 		for _, source := range p.OrganisationID {
-			fact, isFact := placeholder.Name(source)
-			above, _, found := strings.Cut(base+"/", "/"+source+"/")
+			fact := FactOf(p, source)
+			above, _, found := strings.Cut(base+"/", "/{"+fact+"}/")
 			isWider := func(other string) bool {
 				return other != "" && strings.HasPrefix(above+"/", strings.TrimSuffix(other, "/")+"/")
 			}
-			if isFact && found && slices.ContainsFunc(bases, isWider) {
+			if fact != "" && found && slices.ContainsFunc(bases, isWider) {
 				pattern := patternOfURL(above)
 				pattern.sources = []string{fact}
 				all = append(all, pattern)
@@ -100,6 +101,23 @@ func patternsOfBases(p *catalog.Provider) (all []pathPattern) {
 		}
 	}
 	return all
+}
+
+// FactOf returns the fact that a source of organisation_id names, or that has the same values in the list. It returns
+// "" if there is none.
+func FactOf(p *catalog.Provider, source string) string {
+	if fact, isFact := placeholder.Name(source); isFact {
+		return fact
+	}
+	if p.FactsRequest == nil {
+		return ""
+	}
+	for _, fact := range slices.Sorted(maps.Keys(p.FactsRequest.Fields)) {
+		if source == catalog.InElement+p.FactsRequest.Fields[fact] {
+			return fact
+		}
+	}
+	return ""
 }
 
 func fixedURL(p *catalog.Provider, template string) (pathPattern, bool) {
