@@ -57,6 +57,9 @@ func (m *proxyMetrics) seriesOf(key answerKey) answerSeries {
 	defer m.mu.Unlock()
 	s = answerSeries{m.requests.WithLabelValues(key.integration, key.answer), m.latency.WithLabelValues(key.integration)}
 	m.series[key] = s
+	for _, outcome := range []string{"returned", "queued"} { // Without a zero, rate() misses the first refusals.
+		m.rateLimits.WithLabelValues(key.integration, outcome)
+	}
 	return s
 }
 

@@ -38,7 +38,7 @@ func TestProxyMetricsNameOnlyTheOperatorsPresentIntegrations(t *testing.T) {
 					}
 				}
 			}
-			if !slices.Equal(got, want) {
+			if got = slices.Compact(got); !slices.Equal(got, want) {
 				t.Errorf("%s names %q, want %q", family.GetName(), got, want)
 			}
 		}
