@@ -64,7 +64,8 @@ func TestAllPagesOfALinkHaveItsLanguageAndBrand(t *testing.T) {
 		{"no language", own, newLink("").URL.Reveal(), 200, "fr", true},
 		{"language without texts", own, newLink("ko").URL.Reveal(), 200, "fr", true},
 		{"unknown link", own, link + "x", 404, "fr", false},
-		{"unknown state", own, callback + record + "." + record, 400, "fr", false},
+		{"unknown state of a used link", other, callback + record + "." + record, 410, "fr", false},
+		{"unknown state", own, callback + record + "." + strings.TrimPrefix(newLink("de").ID, "ln_"), 400, "fr", false},
 	} {
 		req, _ := http.NewRequestWithContext(t.Context(), http.MethodGet, page.url, nil)
 		req.Header = http.Header{"Accept": {"text/html"}, "Accept-Language": {"fr"}}
