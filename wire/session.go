@@ -85,7 +85,7 @@ type Connection struct {
 	Unusable *Unusable `json:"unusable,omitempty"` // absent unless the account is active and callers cannot use it
 	// The scopes that were requested and that the person has not allowed. A reconnect asks for them again. The
 	// field is absent if there are none.
-	MissingScopes []string `json:"missing_scopes,omitempty"`
+	MissingScopes *[]string `json:"missing_scopes,omitempty"`
 	// It is `true` in the session of a user for an account of the whole tenant, which that user cannot change.
 	// Otherwise it is absent.
 	Shared bool `json:"shared,omitempty"`

@@ -66,7 +66,10 @@ func (req *request) connectionOf(account *model.AccountView, qualifiers connect.
 	c := wire.Connection{
 		Account: account.ID, AccountName: account.DisplayName, Provider: account.Provider, Name: account.Provider,
 		State: string(account.State), Reason: account.Reason, CanReconnect: account.Kind == model.KindOAuth2, CredentialExpiresAt: wire.At(account.Credential.AnnouncedExpiry),
-		Unusable: unusableOf(account.Unusable()), MissingScopes: connect.WithheldScopes(account),
+		Unusable: unusableOf(account.Unusable()),
+	}
+	if missing := connect.WithheldScopes(account); len(missing) > 0 {
+		c.MissingScopes = &missing
 	}
 	if in, ok := req.a.Registry.Integrations.Integration(account.Integration); ok {
 		in = connect.Inherited(req.a.Registry.Integrations, in)
