@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/util/time/instant"
 )
 
 // Rates at which requests leave a queue, in requests per second.
@@ -104,7 +105,7 @@ func (q *queue) pause(now time.Time, length time.Duration) {
 			q.rate = max(q.rate/2, minRate)
 		}
 	}
-	q.pausedUntil = later(q.pausedUntil, now.Add(length))
+	q.pausedUntil = instant.Max(q.pausedUntil, now.Add(length))
 	q.dispatch(now)
 }
 
@@ -131,7 +132,7 @@ func (q *queue) dispatch(now time.Time) {
 		q.releasedAt = now
 		q.remove(0).done <- nil
 	}
-	expiry := later(q.pausedUntil, q.releasedAt).Add(idleTimeout)
+	expiry := instant.Max(q.pausedUntil, q.releasedAt).Add(idleTimeout)
 	flowsFreely := q.rate >= freeRate && !q.isPaused(now)
 	if flowsFreely || !now.Before(expiry) {
 		q.timer.Stop()
@@ -146,12 +147,5 @@ func (q *queue) dispatch(now time.Time) {
 func (q *queue) nextTurn() time.Time {
 	interval := time.Duration(float64(time.Second) / q.rate)
 	share := q.waiters[0].deadline.Sub(q.releasedAt) / time.Duration(len(q.waiters)+1)
-	return later(q.pausedUntil, q.releasedAt.Add(min(interval, share)))
-}
-
-func later(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
+	return instant.Max(q.pausedUntil, q.releasedAt.Add(min(interval, share)))
 }
