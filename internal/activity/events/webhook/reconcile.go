@@ -2,6 +2,7 @@ package webhook
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/internal/activity/events/delivery"
@@ -123,26 +124,25 @@ func (g *group) switchOff(t *tally, webhook string) {
 	s.Off, s.After = true, max(s.After, g.ledger.Cursor)
 }
 
-// before returns the position of the newest event that is older than since.
-func (g *group) before(since time.Time) (pos uint64, err error) {
-	first, _, err := g.store.EventBounds()
+// before returns the position of the newest event that is older than since. That is usually one of the last, so it
+// reads backwards, ever more at a time.
+func (g *group) before(since time.Time) (uint64, error) {
+	first, last, err := g.store.EventBounds()
 	if err != nil {
 		return 0, err
 	}
-	pos = uint64(first) - 1
-	for at := model.EventPos(0); ; {
-		events, err := g.store.Events(at, maxEvents)
+	for size := model.EventPos(1); last >= first; size = min(2*size, maxEvents) {
+		size = min(size, last-first+1)
+		last -= size
+		events, err := g.store.Events(last, int(size))
 		if err != nil {
 			return 0, err
 		}
-		for _, e := range events {
-			at = e.Pos
+		for _, e := range slices.Backward(events) {
 			if e.Event.At.Before(since) {
-				pos = uint64(e.Pos)
+				return uint64(e.Pos), nil
 			}
 		}
-		if len(events) < maxEvents {
-			return pos, nil
-		}
 	}
+	return uint64(first) - 1, nil
 }
