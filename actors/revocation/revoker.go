@@ -72,15 +72,23 @@ func (r *Revoker) begin(e model.Due, _ time.Time) {
 	})
 }
 
+// due reads ever more at a time, so that it does not decode the many revocations that may wait for a later try.
 func (r *Revoker) due(now time.Time, after model.Due, limit int) (due []model.Due, err error) {
-	list, err := r.cfg.Store.Revocations(after, limit)
-	for _, v := range list {
-		if v.At.After(now) {
-			break
+	for len(due) < limit {
+		size := min(len(due)+1, limit-len(due))
+		list, err := r.cfg.Store.Revocations(after, size)
+		for _, v := range list {
+			if v.At.After(now) {
+				return due, nil
+			}
+			after = v.Due()
+			due = append(due, after)
 		}
-		due = append(due, v.Due())
+		if err != nil || len(list) < size {
+			return due, err
+		}
 	}
-	return due, err
+	return due, nil
 }
 
 func (r *Revoker) next(after model.Due) (at time.Time, ok bool, err error) {
