@@ -41,12 +41,20 @@ func (kv *KV) Get(key string) (value []byte, rev uint64, err error) {
 // Scan was called, until fn returns an error. Scan returns that error. fn may keep key
 // and value.
 func (kv *KV) Scan(prefix string, fn func(key string, value []byte, rev uint64) error) error {
+	return kv.scan(prefix, prefix, fn)
+}
+
+// ScanAfter is [KV.Scan] for the keys that follow prefix+name.
+func (kv *KV) ScanAfter(prefix, name string, fn func(key string, value []byte, rev uint64) error) error {
+	return kv.scan(prefix, prefix+name+"\x00", fn)
+}
+
+func (kv *KV) scan(prefix, first string, fn func(key string, value []byte, rev uint64) error) error {
 	g, err := kv.h.open(MetaGroup)
 	if err != nil {
 		return err
 	}
-	lo := []byte(prefix)
-	return g.state.Scan(lo, prefixEnd(lo), func(key, value []byte, rev uint64) (bool, error) {
+	return g.state.Scan([]byte(first), prefixEnd([]byte(prefix)), func(key, value []byte, rev uint64) (bool, error) {
 		return true, fn(string(key), bytes.Clone(value), rev)
 	})
 }

@@ -16,6 +16,7 @@ type MetaStore interface {
 	rpc.KV
 	Get(key string) (value []byte, rev uint64, err error)
 	Scan(prefix string, fn func(key string, value []byte, rev uint64) error) error
+	ScanAfter(prefix, name string, fn func(key string, value []byte, rev uint64) error) error
 	OnChange(fn func(keys []string))
 	AwaitChanges() error
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
-	"github.com/grantd/grantd/internal/registry/index"
 )
 
 // This file accounts for the held grants that their links will not store.
@@ -20,7 +19,7 @@ func (c *Connect) droppedLinks(q model.RevocationQuery) (map[string]*record, err
 	}
 	group := groupHolding
 	if q.Tenant != "" {
-		group = index.Tenant(q.Tenant)
+		group = ofTenant(groupHolding, q.Tenant)
 	}
 	all, err := c.holding(group)
 	for name, r := range all {

@@ -9,8 +9,8 @@ import (
 	"github.com/grantd/grantd/internal/registry/index"
 )
 
-// The groups in the index of links. Each link is also in the group of its tenant, and one that holds a grant is in the
-// groups of [intake.Waiting.Groups].
+// The groups in the index of links. Each link is also in the groups of its tenant and its user, and one that holds a
+// grant is in the groups of [intake.Waiting.Groups].
 const (
 	groupHolding   = "holding"   // links that hold a grant
 	groupApprovals = "approvals" // links with an approval link
@@ -35,12 +35,13 @@ func entryOf(name string, value []byte) index.Entry {
 	if json.Unmarshal(value, &r) != nil {
 		return e // It takes its places until it is swept.
 	}
-	e.Groups = []string{index.Tenant(r.Tenant), groupOfAccount(r.ref())}
+	owners := []string{index.Tenant(r.Tenant), index.User(r.Tenant, r.User)}
 	if r.Summary != nil { // It has limits of its own, and takes no place.
-		return index.Entry{Groups: []string{index.Tenant(r.Tenant), groupSummaries, ofTenant(groupSummaries, r.Tenant)}}
+		return index.Entry{Groups: append(owners, groupSummaries, ofTenant(groupSummaries, r.Tenant))}
 	}
+	e.Groups = append(owners, groupOfAccount(r.ref()))
 	if r.holdsGrant() {
-		e.Groups = append(append(e.Groups, groupHolding), r.waiting(name).Groups()...)
+		e.Groups = append(append(e.Groups, groupHolding, ofTenant(groupHolding, r.Tenant)), r.waiting(name).Groups()...)
 	}
 	if r.Approval != nil {
 		e.Groups = append(e.Groups, groupApprovals, ofTenant(groupApprovals, r.Tenant))

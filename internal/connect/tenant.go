@@ -15,17 +15,22 @@ import (
 
 // HasLinks reports whether a tenant or, if user is not empty, that user of it has a link or a device authorization.
 func (c *Connect) HasLinks(tenant, user string) (bool, error) {
-	return c.links.Any([]string{index.Tenant(tenant)}, func(_ string, r *record) bool { return r.Tenant == tenant && (user == "" || r.User == user) })
+	return c.links.Any([]string{index.User(tenant, user)}, func(_ string, r *record) bool { return r.Tenant == tenant && (user == "" || r.User == user) })
 }
 
 // DeleteLinks deletes the links and device authorizations of a tenant or, if user is not empty, of that user
 // of it. The grants that they hold are revoked. It runs on the node that leads the meta group.
 func (c *Connect) DeleteLinks(ctx context.Context, tenant, user string) error {
-	return c.EraseLinks(ctx, erasure.NewSet(erasure.Subject{Tenant: tenant, User: user}))
+	return c.erase(ctx, erasure.NewSet(erasure.Subject{Tenant: tenant, User: user}), user)
 }
 
 // EraseLinks is like [Connect.DeleteLinks] for several tenants and users.
 func (c *Connect) EraseLinks(ctx context.Context, erased erasure.Set) error {
+	return c.erase(ctx, erased, "")
+}
+
+// erase looks only among the links of a user, unless that is empty.
+func (c *Connect) erase(ctx context.Context, erased erasure.Set, user string) error {
 	covers := func(r *record) bool { return erased.Covers(r.ref(), r.User, r.CreatedAt) }
 	tenants := erased.Tenants()
 	for _, tenant := range tenants {
@@ -34,17 +39,17 @@ func (c *Connect) EraseLinks(ctx context.Context, erased erasure.Set) error {
 		}
 	}
 	for _, tenant := range tenants {
-		if err := c.eraseLinksOf(ctx, tenant, covers); err != nil {
+		if err := c.eraseLinksOf(ctx, index.User(tenant, user), covers); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (c *Connect) eraseLinksOf(ctx context.Context, tenant string, covers func(*record) bool) error {
+func (c *Connect) eraseLinksOf(ctx context.Context, group string, covers func(*record) bool) error {
 	for more := true; more; {
 		batch, holding := make(map[string]uint64), make(map[string]*record)
-		err := c.links.Index.Scan(index.Tenant(tenant), "", func(key string, value []byte, rev uint64) error {
+		err := c.links.Index.Scan(group, "", func(key string, value []byte, rev uint64) error {
 			var r record
 			if json.Unmarshal(value, &r) == nil && covers(&r) {
 				batch[key] = rev
@@ -77,7 +82,7 @@ func (c *Connect) eraseLinksOf(ctx context.Context, tenant string, covers func(*
 
 // dropGrants marks the grants of some links as dropped, so that they do not keep each other from being revoked.
 func (c *Connect) dropGrants(ctx context.Context, tenant string, covers func(*record) bool) error {
-	all, err := c.holding(index.Tenant(tenant))
+	all, err := c.holding(ofTenant(groupHolding, tenant))
 	for name, r := range all {
 		if err != nil || !covers(r) {
 			continue

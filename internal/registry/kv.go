@@ -15,6 +15,8 @@ type KV interface {
 	Get(key string) (value []byte, rev uint64, err error)
 	// Scan calls fn for every key that begins with prefix, until fn fails.
 	Scan(prefix string, fn func(key string, value []byte, rev uint64) error) error
+	// ScanAfter is Scan for the keys that follow prefix+name.
+	ScanAfter(prefix, name string, fn func(key string, value []byte, rev uint64) error) error
 	// Put writes a value if the key has the expected revision, and returns the new
 	// revision. Otherwise it fails with model.ErrConflict. It ends with ctx; after
 	// model.ErrUnknownOutcome, the value may have been written.

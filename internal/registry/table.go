@@ -15,10 +15,13 @@ import (
 // ErrFull is wrapped by model.ErrInvalid errors about the limit of a [Table].
 var ErrFull = errors.New("registry is full")
 
+// groupAll is the group that has all entries of a [Table].
+const groupAll = "all"
+
 // Table holds the decoded records of one kind. Entries are replaced, never changed, and by one goroutine at a time.
 // [Table.Load] takes no lock. The zero value is empty.
 type Table[T any] struct {
-	// GroupsOf names the groups of an entry, for [Table.In]. It may be nil, and must be set before the first entry.
+	// GroupsOf names the groups of an entry, for [Table.In]. A table without it has no groups. It must be set before the first entry.
 	GroupsOf func(*T) []string
 
 	entries sync.Map // name -> *T
@@ -41,7 +44,7 @@ func (t *Table[T]) Load(name string) (*T, bool) {
 func (t *Table[T]) Set(name string, entry *T) {
 	var indexed index.Entry
 	if entry != nil && t.GroupsOf != nil {
-		indexed.Groups = t.GroupsOf(entry)
+		indexed.Groups = append(t.GroupsOf(entry), groupAll)
 	}
 	t.mu.Lock() // Whoever has seen the entry also finds it in its groups.
 	defer t.mu.Unlock()
@@ -89,11 +92,20 @@ func (t *Table[T]) After(group, name string) iter.Seq[*T] {
 	return func(yield func(*T) bool) {
 		for name := range index.Names(name, page) {
 			entry, ok := t.Load(name)
-			if ok && slices.Contains(t.GroupsOf(entry), group) && !yield(entry) {
+			isMember := ok && (group == groupAll || slices.Contains(t.GroupsOf(entry), group))
+			if isMember && !yield(entry) {
 				return
 			}
 		}
 	}
+}
+
+// Within is [Table.After] for the entries of a tenant or, for wire.All, for all entries.
+func (t *Table[T]) Within(tenant, after string) iter.Seq[*T] {
+	if tenant == wire.All {
+		return t.After(groupAll, after)
+	}
+	return t.After(index.Tenant(tenant), after)
 }
 
 // Count returns the number of entries in a group.

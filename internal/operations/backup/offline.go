@@ -52,6 +52,16 @@ func (s *Offline) Get(key string) (value []byte, rev uint64, err error) {
 	return value, rev, err
 }
 
+// ScanAfter implements registry.KV.
+func (s *Offline) ScanAfter(prefix, name string, fn func(key string, value []byte, rev uint64) error) error {
+	return s.Scan(prefix, func(key string, value []byte, rev uint64) error {
+		if key <= prefix+name {
+			return nil
+		}
+		return fn(key, value, rev)
+	})
+}
+
 // Scan implements registry.KV.
 func (s *Offline) Scan(prefix string, fn func(key string, value []byte, rev uint64) error) error {
 	lo := []byte(prefix)

@@ -1,7 +1,6 @@
 package apikeys
 
 import (
-	"cmp"
 	"context"
 	"iter"
 	"slices"
@@ -60,11 +59,17 @@ func New(cache *registry.Cache, sealer registry.Sealer, deletions *jobs.Store, n
 // groupExpiring has the keys with an expiry.
 const groupExpiring = "expiring"
 
+func groupOfName(tenant, name string) string { return "name " + tenant + "/" + name }
+
 func groupsOf(k *keyEntry) []string {
-	if k.ExpiresAt.IsZero() {
-		return []string{index.Tenant(k.Tenant)}
+	groups := []string{index.Tenant(k.Tenant), index.User(k.Tenant, k.User)}
+	if k.Name != "" {
+		groups = append(groups, groupOfName(k.Tenant, k.Name))
 	}
-	return []string{index.Tenant(k.Tenant), groupExpiring}
+	if !k.ExpiresAt.IsZero() {
+		groups = append(groups, groupExpiring)
+	}
+	return groups
 }
 
 // Now returns the time by which keys expire.
@@ -123,41 +128,38 @@ func (st *Store) Key(id string) (*access.Key, bool) {
 func (st *Store) All() []*access.Key { return st.Within(wire.All) }
 
 // Within returns the keys that belong to a tenant alone, in order of their ids. For wire.All it returns all keys.
-func (st *Store) Within(tenant string) []*access.Key {
-	var all []*access.Key
-	for k := range st.entriesWithin(tenant) {
-		all = append(all, &k.Key)
-	}
-	slices.SortFunc(all, func(a, b *access.Key) int { return cmp.Compare(a.ID, b.ID) })
-	return all
+func (st *Store) Within(tenant string) []*access.Key { return slices.Collect(st.After(tenant, "")) }
+
+// After is [Store.Within] for the keys whose ids follow another.
+func (st *Store) After(tenant, id string) iter.Seq[*access.Key] {
+	return keysOf(st.keys.Within(tenant, id))
 }
 
-func (st *Store) entriesWithin(tenant string) iter.Seq[*keyEntry] {
-	if tenant == wire.All {
-		return st.keys.Values()
-	}
-	return st.keys.In(index.Tenant(tenant))
-}
-
-// KeysNamed returns the keys that have a tenant and a name. No key has the empty name.
-func (st *Store) KeysNamed(tenant, name string) iter.Seq[*access.Key] {
+func keysOf(entries iter.Seq[*keyEntry]) iter.Seq[*access.Key] {
 	return func(yield func(*access.Key) bool) {
-		if name == "" {
-			return
-		}
-		for k := range st.keys.In(index.Tenant(tenant)) {
-			if k.Name == name && !yield(&k.Key) {
+		for k := range entries {
+			if !yield(&k.Key) {
 				return
 			}
 		}
 	}
 }
 
+// HasKeys reports whether a tenant or, if user is not empty, that user of it has a key.
+func (st *Store) HasKeys(tenant, user string) bool {
+	return st.keys.Count(index.User(tenant, user)) > 0
+}
+
+// KeysNamed returns the keys that have a tenant and a name. No key has the empty name.
+func (st *Store) KeysNamed(tenant, name string) iter.Seq[*access.Key] {
+	return keysOf(st.keys.In(groupOfName(tenant, name)))
+}
+
 // WorkingValues returns a key for each present value, and for each previous one during its overlap, the oldest first.
 // It covers the keys of [Store.Within].
 func (st *Store) WorkingValues(tenant string) (all []*access.Key) {
 	now := time.Now()
-	for k := range st.entriesWithin(tenant) {
+	for k := range st.keys.Within(tenant, "") {
 		for _, v := range k.values() {
 			if !v.ByPrevious || v.works(now) {
 				all = append(all, &v.Key)

@@ -219,10 +219,7 @@ func (st *Store) DeleteTenantKeys(ctx context.Context, tenant string) error {
 
 // DeleteUserKeys deletes the API keys of a user.
 func (st *Store) DeleteUserKeys(ctx context.Context, tenant, user string) error {
-	for k := range st.keys.In(index.Tenant(tenant)) {
-		if k.User != user {
-			continue
-		}
+	for k := range st.keys.In(index.User(tenant, user)) {
 		if err := st.DeleteKey(ctx, k.ID); err != nil && !errors.Is(err, model.ErrNotFound) {
 			return err
 		}

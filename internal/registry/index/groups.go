@@ -19,6 +19,14 @@ type Entry struct {
 // Tenant names the group of a tenant's records.
 func Tenant(id string) string { return "tenant " + id }
 
+// User names the group of the records of a tenant's user or, if user is empty, is [Tenant].
+func User(tenant, user string) string {
+	if user == "" {
+		return Tenant(tenant)
+	}
+	return "user " + tenant + "/" + user
+}
+
 // Size is the size of a group.
 type Size struct{ Records, Weight int }
 

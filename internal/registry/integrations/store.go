@@ -2,6 +2,7 @@ package integrations
 
 import (
 	"encoding/json"
+	"iter"
 	"log/slog"
 	"slices"
 	"strings"
@@ -120,23 +121,22 @@ func (st *Store) Integration(id string) (*integration.Integration, bool) {
 }
 
 // All returns all integrations, in order of their ids.
-func (st *Store) All() []*integration.Integration {
-	return slices.SortedFunc(st.integrations.Values(), compareIDs)
-}
-
-func compareIDs(a, b *integration.Integration) int { return strings.Compare(a.ID, b.ID) }
+func (st *Store) All() []*integration.Integration { return st.Serving(wire.All) }
 
 // Serving returns the common integrations and a tenant's own, in order of their ids. For wire.All it returns all.
 func (st *Store) Serving(tenant string) []*integration.Integration {
-	if tenant == wire.All {
-		return st.All()
+	return slices.Collect(st.After(tenant, ""))
+}
+
+// After is [Store.Serving] for the integrations whose ids follow another.
+func (st *Store) After(tenant, id string) iter.Seq[*integration.Integration] {
+	own := st.integrations.Within(tenant, id)
+	if tenant == wire.All || tenant == "" {
+		return own
 	}
-	all := slices.Collect(st.integrations.In(index.Tenant("")))
-	if tenant != "" {
-		all = slices.AppendSeq(all, st.integrations.In(index.Tenant(tenant)))
-		slices.SortFunc(all, compareIDs)
-	}
-	return all
+	all := slices.AppendSeq(slices.Collect(own), st.integrations.Within("", id))
+	slices.SortFunc(all, func(a, b *integration.Integration) int { return strings.Compare(a.ID, b.ID) })
+	return slices.Values(all)
 }
 
 // WithClient returns the integrations that have a client id, in order of their ids.

@@ -10,6 +10,7 @@ import (
 // The records of deletions are kept for ever. A node reads those that are done once, when it builds these indexes.
 const (
 	groupRunning  = "running"
+	groupEmptied  = "emptied"  // running deletions of which only the copies are left
 	groupUnerased = "unerased" // deletions that are done, but whose copies are not erased
 )
 
@@ -19,7 +20,9 @@ func newIndexes(source index.Source) map[string]*index.Index {
 		all[prefix] = index.New(source, prefix, func(name string, value []byte) index.Entry {
 			switch j, err := decodeJob(prefix+name, value); {
 			case err != nil: // Whoever reads the groups reports it.
-				return index.Entry{Groups: []string{groupRunning, groupUnerased}}
+				return index.Entry{Groups: []string{groupRunning, groupEmptied, groupUnerased}}
+			case j.isEmptied():
+				return index.Entry{Groups: []string{groupRunning, groupEmptied}}
 			case j.isRunning():
 				return index.Entry{Groups: []string{groupRunning}}
 			case j.isUnerased():
@@ -33,11 +36,18 @@ func newIndexes(source index.Source) map[string]*index.Index {
 
 func (j *Job) isRunning() bool { return j.Stage != StageDone }
 
+func (j *Job) isEmptied() bool { return j.Emptied && j.Stage == StageRemoving }
+
 func (j *Job) isUnerased() bool { return j.Deletes() && j.Stage == StageDone && j.Erasure.At.IsZero() }
 
 // Running returns the jobs that are not done, in the order in which they were asked for.
-func (st *Store) Running() ([]Job, error) {
-	all, err := st.find(groupRunning, (*Job).isRunning, math.MaxInt, prefixRevocation, prefixDeletion, prefixUserDeletion)
+func (st *Store) Running() ([]Job, error) { return st.byAge(groupRunning, (*Job).isRunning) }
+
+// Emptied is [Store.Running] for the deletions of which only the copies are left.
+func (st *Store) Emptied() ([]Job, error) { return st.byAge(groupEmptied, (*Job).isEmptied) }
+
+func (st *Store) byAge(group string, matches func(*Job) bool) ([]Job, error) {
+	all, err := st.find(group, matches, math.MaxInt, prefixRevocation, prefixDeletion, prefixUserDeletion)
 	sortByAge(all)
 	return all, err
 }

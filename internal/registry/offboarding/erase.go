@@ -67,13 +67,9 @@ func (o *Offboarding) toErase(caughtUp *bool) (batch []jobs.Job, err error) {
 		}
 		*caughtUp = len(batch) == 0
 	}
-	all, err := o.Jobs.Running()
-	for _, j := range all {
-		if j.Emptied && j.Stage == jobs.StageRemoving && len(batch) < erasedAtOnce {
-			batch = append(batch, j)
-		}
-	}
-	return batch, err
+	emptied, err := o.Jobs.Emptied()
+	batch = append(batch, emptied...)
+	return batch[:min(len(batch), erasedAtOnce)], err
 }
 
 // erase erases the copies of some deletions, and notes that they are done.

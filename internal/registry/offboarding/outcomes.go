@@ -67,10 +67,11 @@ func (o *Offboarding) countOutcomes(ctx context.Context, j jobs.Job, w *work) er
 		w.grants = nil
 		return nil
 	}
-	if settled { // The next stage does not inherit the pauses of a long wait.
-		w.pause = 0
+	if settled { // The next stage begins at once.
+		w.pause, w.grants = 0, nil
+	} else {
+		w.rest()
 	}
-	w.rest()
 	return o.advance(ctx, j, func(now *jobs.Job) {
 		now.Grants = grants
 		now.OtherGrants = others

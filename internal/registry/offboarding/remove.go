@@ -142,7 +142,7 @@ func (o *Offboarding) exists(ctx context.Context, tenant string) (bool, error) {
 	if isExchanging, err := o.IsExchanging(ctx, tenant, ""); isExchanging || err != nil {
 		return isExchanging, err
 	}
-	if len(o.Owned.APIKeys.Within(tenant)) > 0 || len(o.Owned.Webhooks.Within(tenant)) > 0 {
+	if o.Owned.APIKeys.HasKeys(tenant, "") || len(o.Owned.Webhooks.Within(tenant)) > 0 {
 		return true, nil
 	}
 	if o.Owned.Integrations.HasOwnIntegrations(tenant) {
@@ -168,10 +168,8 @@ func (o *Offboarding) userExists(ctx context.Context, j jobs.Job) (bool, error) 
 	if isExchanging, err := o.IsExchanging(ctx, j.Tenant, j.User); isExchanging || err != nil {
 		return isExchanging, err
 	}
-	for _, k := range o.Owned.APIKeys.Within(j.Tenant) {
-		if k.User == j.User {
-			return true, nil
-		}
+	if o.Owned.APIKeys.HasKeys(j.Tenant, j.User) {
+		return true, nil
 	}
 	if has, err := o.hasAccountless(ctx, j); has || err != nil {
 		return has, err

@@ -200,9 +200,13 @@ func (w *work) startPass() {
 	w.grants = make(map[model.GrantOutcome]int)
 }
 
-// rest waits before the next pass: longer each time, and longer after long passes.
+// rest waits before the next pass: briefly after the first of a stage, then longer each time, and longer after long passes.
 func (w *work) rest() {
-	w.pause = min(max(w.pause*3/2, leastPause, passShare*time.Since(w.began)), mostPause)
+	if w.pause == 0 {
+		w.pause = leastPause
+	} else {
+		w.pause = min(max(w.pause*3/2, passShare*time.Since(w.began)), mostPause)
+	}
 	w.next, w.grants = time.Now().Add(w.pause), nil
 }
 

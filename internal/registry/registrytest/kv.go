@@ -55,6 +55,16 @@ func (kv *KV) Get(key string) ([]byte, uint64, error) {
 	return bytes.Clone(e.value), e.rev, nil
 }
 
+// ScanAfter implements registry.KV.
+func (kv *KV) ScanAfter(prefix, name string, fn func(key string, value []byte, rev uint64) error) error {
+	return kv.Scan(prefix, func(key string, value []byte, rev uint64) error {
+		if key <= prefix+name {
+			return nil
+		}
+		return fn(key, value, rev)
+	})
+}
+
 // Scan implements registry.KV.
 func (kv *KV) Scan(prefix string, fn func(string, []byte, uint64) error) error {
 	kv.mu.Lock()

@@ -85,32 +85,36 @@ func (st *Store) NameTenant(ctx context.Context, id, name string) error {
 	})
 }
 
-// Search returns the ids of the tenants that have a name or sealing keys, in order. With a search text, it returns
-// only those for which [TenantMatches] is true.
-func (st *Store) Search(search string) (ids []string, err error) {
-	err = st.kv.Scan(keysets.Prefix, func(key string, _ []byte, _ uint64) error {
-		if id := key[len(keysets.Prefix):]; id != model.SystemTenant && TenantMatches(id, "", search) {
-			ids = append(ids, id)
+// Search returns up to limit ids that follow another, in order. They are those of the tenants that have a name or
+// sealing keys, and for which [TenantMatches] is true.
+func (st *Store) Search(search, after string, limit int) (ids []string, err error) {
+	for _, prefix := range []string{keysets.Prefix, prefixTenant} {
+		found := 0
+		err := st.kv.ScanAfter(prefix, after, func(key string, value []byte, _ uint64) (err error) {
+			if found == limit {
+				return errEnough
+			}
+			var t storedTenant
+			id := key[len(prefix):]
+			if prefix == prefixTenant && search != "" {
+				t, err = decodeTenant(id, value)
+			}
+			if id != model.SystemTenant && TenantMatches(id, t.Name, search) {
+				ids = append(ids, id)
+				found++
+			}
+			return err
+		})
+		if err != nil && !errors.Is(err, errEnough) {
+			return nil, err
 		}
-		return nil
-	})
-	if err != nil {
-		return nil, err
 	}
-	err = st.kv.Scan(prefixTenant, func(key string, value []byte, _ uint64) (err error) {
-		var t storedTenant
-		id := key[len(prefixTenant):]
-		if search != "" {
-			t, err = decodeTenant(id, value)
-		}
-		if TenantMatches(id, t.Name, search) {
-			ids = append(ids, id)
-		}
-		return err
-	})
 	slices.Sort(ids)
-	return slices.Compact(ids), err
+	ids = slices.Compact(ids)
+	return ids[:min(len(ids), limit)], nil
 }
+
+var errEnough = errors.New("enough tenants were found")
 
 // TenantMatches reports whether a tenant's id or name contains a text, in any case.
 func TenantMatches(id, name, search string) bool {

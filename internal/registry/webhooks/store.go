@@ -3,6 +3,7 @@ package webhooks
 import (
 	"bytes"
 	"context"
+	"iter"
 	"slices"
 	"strings"
 	"sync"
@@ -56,16 +57,14 @@ func (st *Store) Webhook(tenant, id string) (*Webhook, bool) {
 }
 
 // All returns all webhooks, in order of their names.
-func (st *Store) All() []*Webhook {
-	return slices.SortedFunc(st.webhooks.Values(), func(a, b *Webhook) int { return strings.Compare(a.Name(), b.Name()) })
-}
+func (st *Store) All() []*Webhook { return st.Within(wire.All) }
 
 // Within returns the webhooks of a tenant, in order of their names. For wire.All it returns all webhooks.
-func (st *Store) Within(tenant string) []*Webhook {
-	if tenant == wire.All {
-		return st.All()
-	}
-	return slices.Collect(st.webhooks.In(index.Tenant(tenant)))
+func (st *Store) Within(tenant string) []*Webhook { return slices.Collect(st.After(tenant, "")) }
+
+// After is [Store.Within] for the webhooks whose names follow another.
+func (st *Store) After(tenant, name string) iter.Seq[*Webhook] {
+	return st.webhooks.Within(tenant, name)
 }
 
 // endpoints are the webhooks in the form that deliveries need. Reading them takes no lock.

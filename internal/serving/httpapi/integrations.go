@@ -3,6 +3,7 @@ package httpapi
 import (
 	"encoding/json"
 	"errors"
+	"iter"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -282,17 +283,24 @@ func (a *api) listIntegrations(req *request) error {
 	if err := model.CheckFilter(tenant, ""); err != nil {
 		return err
 	}
-	visible := []wire.Integration{}
-	for _, in := range a.Registry.Integrations.Serving(req.tenantToRead(tenant)) {
-		if req.key.SeesIntegration(in.ID) && (tenant == "" || model.IntegrationServes(in.ID, tenant)) {
-			visible = append(visible, req.integrationWithIncident(in))
-		}
-	}
-	items, next, err := page(q, visible, func(i wire.Integration) string { return i.ID })
+	items, next, err := sortedList[*integration.Integration]{
+		after: func(id string) iter.Seq[*integration.Integration] {
+			return a.Registry.Integrations.After(req.tenantToRead(tenant), id)
+		},
+		name:   func(in *integration.Integration) string { return in.ID },
+		isName: isID,
+		shows: func(in *integration.Integration) bool {
+			return req.key.SeesIntegration(in.ID) && (tenant == "" || model.IntegrationServes(in.ID, tenant))
+		},
+	}.page(q)
 	if err != nil {
 		return err
 	}
-	return req.json(http.StatusOK, wire.IntegrationList{Integrations: items, NextCursor: next})
+	list := wire.IntegrationList{Integrations: make([]wire.Integration, len(items)), NextCursor: next}
+	for i, in := range items {
+		list.Integrations[i] = req.integrationWithIncident(in)
+	}
+	return req.json(http.StatusOK, list)
 }
 
 // integrationOf returns an integration as the API shows it.

@@ -3,6 +3,7 @@ package httpapi
 import (
 	"cmp"
 	"encoding/json"
+	"iter"
 	"net/http"
 	"slices"
 	"strings"
@@ -217,10 +218,12 @@ func (a *api) listKeys(req *request) error {
 	if err := model.CheckFilter(tenant, ""); err != nil {
 		return err
 	}
-	visible := slices.DeleteFunc(a.Registry.Keys.Within(req.tenantToRead(tenant)), func(k *access.Key) bool {
-		return !req.key.Covers(k) || tenant != "" && k.Tenant != tenant
-	})
-	items, next, err := page(q, visible, func(k *access.Key) string { return k.ID })
+	items, next, err := sortedList[*access.Key]{
+		after:  func(id string) iter.Seq[*access.Key] { return a.Registry.Keys.After(req.tenantToRead(tenant), id) },
+		name:   func(k *access.Key) string { return k.ID },
+		isName: isID,
+		shows:  func(k *access.Key) bool { return req.key.Covers(k) && (tenant == "" || k.Tenant == tenant) },
+	}.page(q)
 	if err != nil {
 		return err
 	}

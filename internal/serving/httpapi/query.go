@@ -3,6 +3,7 @@ package httpapi
 import (
 	"encoding/base64"
 	"errors"
+	"iter"
 	"net/http"
 	"net/url"
 	"slices"
@@ -181,13 +182,24 @@ func parseMinTTL(s string) (time.Duration, error) {
 	return d, nil
 }
 
-// page returns one page of a list that is in order of its names.
-func page[T any](q url.Values, all []T, name func(T) string) (items []T, next string, err error) {
-	return pageOfNames(q, all, name, func(after string) bool { return model.CheckIntegration("cursor", after) == nil })
+// sortedList is a list in order of its names.
+type sortedList[T any] struct {
+	after  func(name string) iter.Seq[T] // may leave out the items up to that name
+	name   func(T) string
+	isName func(string) bool
+	shows  func(T) bool // nil: all items
 }
 
-// pageOfNames is [page] for names that are not ids.
-func pageOfNames[T any](q url.Values, all []T, name func(T) string, isName func(string) bool) (items []T, next string, err error) {
+// isID reports whether a text can be the id of an object. Integrations allow the most.
+func isID(text string) bool { return model.CheckIntegration("cursor", text) == nil }
+
+// page returns one page of a slice that is in order of its ids.
+func page[T any](q url.Values, all []T, id func(T) string) (items []T, next string, err error) {
+	return sortedList[T]{after: func(string) iter.Seq[T] { return slices.Values(all) }, name: id, isName: isID}.page(q)
+}
+
+// page reads only the page that a query asks for.
+func (l sortedList[T]) page(q url.Values) (items []T, next string, err error) {
 	limit, err := limitOf(q)
 	if err != nil {
 		return nil, "", err
@@ -196,22 +208,18 @@ func pageOfNames[T any](q url.Values, all []T, name func(T) string, isName func(
 	if err != nil {
 		return nil, "", err
 	}
-	start := 0
-	if after != "" {
-		if !isName(after) {
-			return nil, "", badCursor()
-		}
-		at, found := slices.BinarySearchFunc(all, after, func(item T, after string) int {
-			return strings.Compare(name(item), after)
-		})
-		start = at
-		if found {
-			start++
-		}
+	if after != "" && !l.isName(after) {
+		return nil, "", badCursor()
 	}
-	all = all[start:]
-	if len(all) > limit {
-		return all[:limit], encodeCursor(name(all[limit-1])), nil
+	items = []T{}
+	for item := range l.after(after) {
+		if l.name(item) <= after || l.shows != nil && !l.shows(item) {
+			continue
+		}
+		if len(items) == limit {
+			return items, encodeCursor(l.name(items[limit-1])), nil
+		}
+		items = append(items, item)
 	}
-	return all, "", nil
+	return items, "", nil
 }

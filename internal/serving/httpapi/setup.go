@@ -3,6 +3,8 @@ package httpapi
 import (
 	"cmp"
 	"encoding/json"
+	"iter"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -24,7 +26,11 @@ func (a *api) listSetup(req *request) error {
 	if err = cmp.Or(req.operatorOfEverything(), err); err != nil {
 		return err
 	}
-	items, next, err := pageOfNames(q, req.storedSetup(), setupName, func(after string) bool { return strings.Contains(after, "/") })
+	items, next, err := sortedList[wire.SetupObject]{
+		after:  req.storedSetup,
+		name:   setupName,
+		isName: func(name string) bool { return strings.Contains(name, "/") },
+	}.page(q)
 	if err != nil {
 		return err
 	}
@@ -33,42 +39,61 @@ func (a *api) listSetup(req *request) error {
 
 func setupName(o wire.SetupObject) string { return o.Kind + "/" + o.ID }
 
-// storedSetup returns all objects that can be declared, in order of [setupName].
-func (req *request) storedSetup() []wire.SetupObject {
-	r, all := req.a.Registry, []wire.SetupObject{}
-	add := func(kind, id string, d declaration, secrets ...string) {
-		all = append(all, wire.SetupObject{Kind: kind, ID: id, Fields: objectOf(d), Secrets: secrets})
-	}
-	for id, fields := range r.Integrations.DefinedProviders() {
-		add(wire.SetupProviders, id, fields)
-	}
-	for _, in := range r.Integrations.All() {
-		n := integrationOf(in).Edit()
-		n.ClientCertificate = in.Certificate
-		var secrets []string
-		if in.HasSecret && (in.MCP == nil || in.MCP.Client == integration.ClientGiven) {
-			secrets = append(secrets, "client_secret")
+// storedSetup returns the objects that can be declared and that follow a name, in order of [setupName].
+func (req *request) storedSetup(after string) iter.Seq[wire.SetupObject] {
+	r := req.a.Registry
+	lastKind, lastID, _ := strings.Cut(after, "/")
+	idBefore := func(kind string) string {
+		switch {
+		case kind < lastKind:
+			return "\xff" // No id follows it.
+		case kind > lastKind:
+			return ""
 		}
-		if in.HasKey {
-			secrets = append(secrets, "client_key")
-		}
-		if in.HasSigningSecret() {
-			secrets = append(secrets, "signing_secret")
-		}
-		add(wire.SetupIntegrations, in.ID, declareIntegration(n), secrets...)
+		return lastID
 	}
-	for _, w := range r.Webhooks.All() {
-		if req.coversWebhook(w.Spec) {
-			add(wire.SetupWebhooks, w.Name(), declareWebhook(w.Spec), "secret")
+	return func(yield func(wire.SetupObject) bool) {
+		add := func(kind, id string, d declaration, secrets ...string) bool {
+			return yield(wire.SetupObject{Kind: kind, ID: id, Fields: objectOf(d), Secrets: secrets})
+		}
+		for in := range r.Integrations.After(wire.All, idBefore(wire.SetupIntegrations)) {
+			n := integrationOf(in).Edit()
+			n.ClientCertificate = in.Certificate
+			if !add(wire.SetupIntegrations, in.ID, declareIntegration(n), declaredSecrets(in)...) {
+				return
+			}
+		}
+		for k := range r.Keys.After(wire.All, idBefore(wire.SetupKeys)) {
+			if !apikeys.IsAdminKey(k.ID) && req.key.Covers(k) && !add(wire.SetupKeys, k.ID, declareKey(k), "key") {
+				return
+			}
+		}
+		providers := r.Integrations.DefinedProviders()
+		for _, id := range slices.Sorted(maps.Keys(providers)) {
+			if id > idBefore(wire.SetupProviders) && !add(wire.SetupProviders, id, providers[id]) {
+				return
+			}
+		}
+		for w := range r.Webhooks.After(wire.All, idBefore(wire.SetupWebhooks)) {
+			if req.coversWebhook(w.Spec) && !add(wire.SetupWebhooks, w.Name(), declareWebhook(w.Spec), "secret") {
+				return
+			}
 		}
 	}
-	for _, k := range r.Keys.All() {
-		if !apikeys.IsAdminKey(k.ID) && req.key.Covers(k) {
-			add(wire.SetupKeys, k.ID, declareKey(k), "key")
-		}
+}
+
+// declaredSecrets names the secrets that an integration was given.
+func declaredSecrets(in *integration.Integration) (names []string) {
+	if in.HasSecret && (in.MCP == nil || in.MCP.Client == integration.ClientGiven) {
+		names = append(names, "client_secret")
 	}
-	slices.SortFunc(all, func(a, b wire.SetupObject) int { return strings.Compare(setupName(a), setupName(b)) })
-	return all
+	if in.HasKey {
+		names = append(names, "client_key")
+	}
+	if in.HasSigningSecret() {
+		names = append(names, "signing_secret")
+	}
+	return names
 }
 
 func declareIntegration(n wire.NewIntegration) (d declaration) {

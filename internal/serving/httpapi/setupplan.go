@@ -32,7 +32,7 @@ func (a *api) planSetup(req *request) error {
 	p := planner{req: req, preview: a.Registry.Integrations.Preview(), undeclared: map[string]wire.SetupObject{}, steps: []wire.SetupStep{}}
 	p.reinstate, p.customers = in.Reinstate, map[customer]bool{}
 	p.forecasts = map[string]func(*forecast) error{}
-	for _, o := range req.storedSetup() {
+	for o := range req.storedSetup("") {
 		p.undeclared[setupName(o)] = o
 		if err := p.noteCustomer(o, in.Set); err != nil {
 			return err

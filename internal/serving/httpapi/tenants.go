@@ -3,9 +3,12 @@ package httpapi
 import (
 	"encoding/json"
 	"errors"
+	"math"
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/tenants"
@@ -99,21 +102,25 @@ func (a *api) listTenants(req *request) error {
 	if err != nil {
 		return err
 	}
-	after, err := decodeCursor(q)
+	cursor, err := decodeCursor(q)
 	if err != nil {
 		return err
 	}
-	ids, err := req.matchingTenants(q)
+	// Only the first page reads all tenants, to count them. Its cursor passes the total on.
+	after, counted, _ := strings.Cut(cursor, " ")
+	total, _ := strconv.Atoi(counted)
+	from, most := after, limit+1
+	if total <= 0 {
+		from, most = "", math.MaxInt
+	}
+	ids, err := req.matchingTenants(q, from, most)
 	if err != nil {
 		return err
 	}
-	list := wire.TenantList{Tenants: []wire.Tenant{}, Total: len(ids)}
-	start, found := slices.BinarySearch(ids, after)
-	if found {
-		start++
-	}
-	if ids = ids[start:]; len(ids) > limit {
-		ids, list.NextCursor = ids[:limit], encodeCursor(ids[limit-1])
+	list := wire.TenantList{Tenants: []wire.Tenant{}, Total: max(total, len(ids))}
+	ids = slices.DeleteFunc(ids, func(id string) bool { return id <= after })
+	if len(ids) > limit {
+		ids, list.NextCursor = ids[:limit], encodeCursor(ids[limit-1]+" "+strconv.Itoa(list.Total))
 	}
 	for _, id := range ids {
 		if t, err := a.tenant(id); err == nil {
@@ -146,13 +153,14 @@ func tenantPage(q url.Values) (count bool, limit int, err error) {
 }
 
 // matchingTenants returns the ids of the tenants that the key may know and that match the filters, in order.
-func (req *request) matchingTenants(q url.Values) (ids []string, err error) {
+// It may leave out all but limit ids that follow after.
+func (req *request) matchingTenants(q url.Values, after string, limit int) (ids []string, err error) {
 	search, asked := clean.Search(q.Get("search")), clean.List(q.Get("ids"))
 	switch {
 	case len(search) > maxFilter || len(asked) > maxLimit:
 		return nil, invalid("Query parameter search has at most %d bytes, and ids at most %d tenants.", maxFilter, maxLimit)
 	case len(asked) == 0 && req.key.Everywhere():
-		return req.a.Registry.Tenants.Search(search)
+		return req.a.Registry.Tenants.Search(search, after, limit)
 	case len(asked) == 0 && req.key.Tenant != wire.All:
 		asked = []string{req.key.Tenant}
 	}

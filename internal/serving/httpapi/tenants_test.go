@@ -50,6 +50,8 @@ func TestTenantsAreListedWithinTheKeysScope(t *testing.T) {
 		{apitest.AdminKey, "limit=1", "_org|7 acme globex"},
 		{apitest.AdminKey, "search=" + url.QueryEscape(" MÜLLER "), "globex"},
 		{apitest.AdminKey, "search=" + url.QueryEscape("サンプル"), "_org|7"},
+		{apitest.AdminKey, "limit=1&search=O", "_org|7 acme globex"},
+		{apitest.AdminKey, "limit=1&ids=globex,nobody,acme", "acme globex"},
 		{apitest.AdminKey, "search=GLOB", "globex"},
 		{apitest.AdminKey, "ids=globex,nobody,acme,acme", "acme globex"},
 		{apitest.AdminKey, "count=true", "_org|7{0 0 false} acme{2 0 false} globex{1 0 false}"},

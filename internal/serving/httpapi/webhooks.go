@@ -3,6 +3,7 @@ package httpapi
 import (
 	"cmp"
 	"errors"
+	"iter"
 	"net/http"
 	"net/url"
 	"slices"
@@ -220,26 +221,18 @@ func (a *api) listWebhooks(req *request) error {
 	if err != nil {
 		return err
 	}
-	limit, err := limitOf(q)
+	items, next, err := sortedList[*webhooks.Webhook]{
+		after:  func(name string) iter.Seq[*webhooks.Webhook] { return a.Registry.Webhooks.After(req.key.Tenant, name) },
+		name:   (*webhooks.Webhook).Name,
+		isName: func(string) bool { return true },
+		shows:  req.seesWebhook,
+	}.page(q)
 	if err != nil {
 		return err
 	}
-	after, err := decodeCursor(q)
-	if err != nil {
-		return err
-	}
-	list := wire.WebhookList{Webhooks: []wire.Webhook{}}
-	last := ""
-	for _, w := range a.Registry.Webhooks.Within(req.key.Tenant) {
-		if w.Name() <= after || !req.seesWebhook(w) {
-			continue
-		}
-		if len(list.Webhooks) == limit {
-			list.NextCursor = encodeCursor(last)
-			break
-		}
-		list.Webhooks = append(list.Webhooks, webhookOf(w))
-		last = w.Name()
+	list := wire.WebhookList{Webhooks: make([]wire.Webhook, len(items)), NextCursor: next}
+	for i, w := range items {
+		list.Webhooks[i] = webhookOf(w)
 	}
 	return req.json(http.StatusOK, list)
 }
