@@ -1,7 +1,6 @@
 package dashboard
 
 import (
-	"context"
 	"html/template"
 	"maps"
 	"net/url"
@@ -35,9 +34,9 @@ type accountsBody struct {
 	Accounts     []wire.Account
 	Total        accountTotal
 	Batches      []batchBody
-	Integrations []wire.Integration
-	First, Next  string       // addresses of other pages; empty: there is none
-	Query        template.URL // the filters, for the addresses of actions
+	Integrations wire.IntegrationList // to choose from in the filter
+	First, Next  string               // addresses of other pages; empty: there is none
+	Query        template.URL         // the filters, for the addresses of actions
 	NewestFirst  bool
 	ByAddress    bool // the accounts were found by indexes, and the search goes on with the next page
 	MaySelect    bool
@@ -80,7 +79,7 @@ func (v *visit) accounts() error {
 	if err := v.completeSearch(f, &b); err != nil {
 		return err
 	}
-	if b.Integrations, err = v.integrationList(f.Tenant); err != nil {
+	if b.Integrations, err = v.api().TenantIntegrations(v.r.Context(), f.Tenant, "", integrationsOnAPage); err != nil {
 		return err
 	}
 	if b.Total, err = v.countAccounts(f, len(b.Accounts), b.Next); err != nil {
@@ -229,15 +228,8 @@ func (v *visit) collect(f client.AccountFilter) (found []wire.Account, next stri
 
 // integrationList returns the integrations that the key sees. With a tenant, it leaves out those of other tenants.
 func (v *visit) integrationList(tenant string) (all []wire.Integration, err error) {
-	api := v.api()
-	read := api.Integrations
-	if tenant != "" {
-		read = func(ctx context.Context, cursor string, limit int) (wire.IntegrationList, error) {
-			return api.TenantIntegrations(ctx, tenant, cursor, limit)
-		}
-	}
 	for cursor := ""; ; {
-		list, err := read(v.r.Context(), cursor, 1000)
+		list, err := v.api().TenantIntegrations(v.r.Context(), tenant, cursor, longList)
 		if err != nil {
 			return nil, err
 		}

@@ -11,6 +11,9 @@ import (
 	"github.com/grantd/grantd/wire"
 )
 
+// integrationsOnAPage is how many integrations their list shows at once, and a filter offers.
+const integrationsOnAPage = 100
+
 // integrations answers GET /ui/integrations.
 func (v *visit) integrations() error {
 	all, err := v.integrationList("")
@@ -22,6 +25,7 @@ func (v *visit) integrations() error {
 		return err
 	}
 	b := integrationsBody{MayChange: v.operates()}
+	all, b.pager = turnTo(all, v.pageNumber(), integrationsOnAPage, "/ui/integrations", url.Values{})
 	for _, in := range all {
 		b.Integrations = append(b.Integrations, listedIntegration{in, accountsOf(st, in.ID), v.integrationStatus(ways["consent"], in, st)})
 	}
@@ -32,6 +36,7 @@ func (v *visit) integrations() error {
 type integrationsBody struct {
 	Integrations []listedIntegration
 	MayChange    bool
+	pager
 }
 
 // listedIntegration is an integration with the numbers of its accounts.

@@ -1,6 +1,7 @@
 package dashboard_test
 
 import (
+	"fmt"
 	"html"
 	"net/url"
 	"regexp"
@@ -134,6 +135,18 @@ func TestJobsAreOnlyForThoseWhoMay(t *testing.T) {
 			t.Errorf("%s: %d, and its form %s", path, get.Code, apitest.TextOf(post))
 		}
 	}
+}
+
+func TestManyIntegrationsCanAllBeReached(t *testing.T) {
+	w := apitest.NewWorld(t)
+	p := w.SignIn(t, apitest.AdminKey)
+	p.Sees("/ui/accounts", `<select name="integration">`)
+	for i := range 101 {
+		w.Call("PUT", fmt.Sprintf("/v1/integrations/z%03d", i), apitest.AdminKey, `{"provider":"github","client_id":"c"}`)
+	}
+	p.SeesNot("/ui/integrations", "z100")
+	p.Sees(linkOn(p, "/ui/integrations", "Next page"), "z100", "Previous page")
+	p.Sees("/ui/accounts?integration=z100", `<input name="integration" value="z100"`, "<option>z000</option>")
 }
 
 func TestOperatorSetsUpACustomersOwnIntegration(t *testing.T) {
