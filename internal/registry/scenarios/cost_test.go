@@ -51,6 +51,26 @@ func TestATenantDoesNotPayForOthers(t *testing.T) {
 	})
 }
 
+// TestAUserDoesNotPayForTheTenant sends all of tenantRequests for a tenant that has many other users. Only those that
+// concern the whole tenant may cost more than without them, and not by the square of their number.
+func TestAUserDoesNotPayForTheTenant(t *testing.T) {
+	const readsPerUser = 60 // The deletion of the tenant needs the most.
+	synctest.Test(t, func(t *testing.T) {
+		n := startNeighbourhood(t)
+		n.round()
+		sizeBefore, few := n.size(), n.measure()
+		n.otherUsers = manyObjects
+		many := n.measure()
+		added := n.size().minus(sizeBefore)
+		for i, r := range tenantRequests {
+			isLinear := many[i].Scanned <= few[i].Scanned+readsPerUser*manyObjects
+			if !r.allows(few[i], many[i], added) && !(isLinear && tenantWide.MatchString(r.line)) {
+				t.Errorf("%s, as %s: %+v, and %+v beside %d more users", r.line, r.as, few[i], many[i], manyObjects)
+			}
+		}
+	})
+}
+
 func (n *neighbourhood) addMany(add func(n *neighbourhood, tenant string)) {
 	for i := range manyObjects {
 		add(n, fmt.Sprintf("other-%03d", i))
@@ -121,6 +141,8 @@ type neighbourhood struct {
 	*nodetest.Cluster
 	handler http.Handler
 	tenants int
+	// otherUsers is how many users with objectsOfAUser each of those tenants has before its first request.
+	otherUsers int
 }
 
 const costShards = 2
@@ -182,6 +204,14 @@ func (n *neighbourhood) measure() []work {
 func (n *neighbourhood) round() []work {
 	n.tenants++
 	v := n.newVisitor(fmt.Sprintf("tenant-%03d", n.tenants))
+	for i := range n.otherUsers {
+		v.values["$user"] = fmt.Sprintf("user-%03d", i)
+		for _, r := range objectsOfAUser {
+			r.as = operator
+			v.send(r)
+		}
+	}
+	n.awaitJobs()
 	all := make([]work, len(tenantRequests))
 	for i, r := range tenantRequests {
 		before := workSoFar()

@@ -51,6 +51,14 @@ var kindsOfObjects = []struct {
 	}},
 }
 
+// objectsOfAUser are what TestAUserDoesNotPayForTheTenant adds for each user.
+var objectsOfAUser = []request{
+	newAccount("$user", "$user"),
+	{line: "POST /v1/links", body: `{"tenant": "$tenant", "user": "$user", "integration": "demo", "ttl": "24h"}`},
+	{line: "POST /v1/keys", body: `{"name": "$user", "tenant": "$tenant", "user": "$user", "permissions": ["proxy"]}`},
+	{line: "DELETE /v1/tenants/$tenant/users/former-$user"},
+}
+
 func asOperator(requests ...request) func(*neighbourhood, string) {
 	return func(n *neighbourhood, tenant string) {
 		v := n.newVisitor(tenant)

@@ -2,7 +2,9 @@ package scenarios
 
 import (
 	"net/http"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/grantd/grantd/internal/node/nodetest"
 )
@@ -10,7 +12,7 @@ import (
 // tenantRequests are the life of one tenant, in order. A new route needs a row here, or an entry in exemptRoutes.
 var tenantRequests = alsoAsOperator(slices.Concat(
 	setUpRequests, consent(tenantAdmin), linkRequests, accountRequests, sessionRequests, keyRequests, webhookRequests,
-	integrationRequests, pageRequests, leavingRequests,
+	integrationRequests, pageRequests, listRequests, leavingRequests,
 ))
 
 // The costs that contributing/extending.md lists.
@@ -24,9 +26,9 @@ func readsEventsAndRegistry(added size) int64 {
 	return added.events + added.registry + readsReports(added)
 }
 
-// Each group compares its webhooks with the registry's, and looks among its events for the first one of a new webhook.
+// Each group compares its webhooks with the registry's.
 // It compares again if the registry changes meanwhile, which depends on the order of goroutines.
-func changesWebhook(added size) int64 { return 2*added.events + added.webhooks*(2*costShards+5) }
+func changesWebhook(added size) int64 { return added.webhooks * (2*costShards + 5) }
 
 // A secret that another webhook has too is neither withdrawn nor left unmentioned.
 func comparesSecrets(added size) int64 { return added.webhooks }
@@ -39,6 +41,12 @@ func readsWholeStatus(added size) int64 { return readsReports(added) + added.reg
 
 // While an integration has never worked, its page looks among the events for the last attempt.
 func readsReportsAndEvents(added size) int64 { return readsReports(added) + added.events }
+
+// The first page of tenants counts them all.
+func countsTenants(added size) int64 { return added.registry }
+
+// A filter offers the first page of integrations.
+func offersIntegrations(size) int64 { return 100 }
 
 const newWebhook = `{"tenant": "$tenant", "url": "https://hooks.test/", "events": ["*"]}`
 
@@ -262,6 +270,28 @@ var pageRequests = []request{
 	{as: browser, line: "POST /ui/webhooks/$tenant/page/delete", body: "sure=yes", reads: changesWebhook},
 }
 
+// listRequests ask for one page of an operator's lists, which must not cost as much as all pages.
+var listRequests = []request{
+	{as: operator, line: "GET /v1/accounts?limit=1"},
+	{as: operator, line: "GET /v1/integrations?limit=1"},
+	{as: operator, line: "GET /v1/keys?limit=1"},
+	{as: operator, line: "GET /v1/webhooks?limit=1"},
+	{as: operator, line: "GET /v1/links?limit=1"},
+	{as: operator, line: "GET /v1/setup?limit=1"},
+	{as: operator, line: "GET /v1/tenants?limit=1", saves: `"next_cursor":"(?P<cursor>[^"]*)"`, reads: countsTenants},
+	{as: operator, line: "GET /v1/tenants?limit=1&cursor=$cursor"},
+	{as: operatorBrowser, line: "GET /ui/accounts?user=nobody", reads: offersIntegrations},
+}
+
+// tenantWide matches the requests that may read all objects of their tenant.
+var tenantWide = regexp.MustCompile(`^(` + strings.Join([]string{
+	`GET /v1/(accounts|links|keys|tenants|status)(\?(tenant=\$tenant(&integration.*)?|search=.*|account=.*|count=true))?`,
+	`GET /v1/tenants/\$tenant/connect-attempts`, `POST /v1/(accounts:export|effects)`, `DELETE /v1/tenants/\$tenant`,
+	`GET /ui/(search|accounts|accounts.csv|bulk/refresh|keys|tenants|tenants/\$tenant(/users|/offboard)?)(\?.*)?`,
+	`POST /ui/keys(/\$key/delete)?`,
+	`GET /ui/(integrations/demo)?`, `(GET|POST) /ui/webhooks.*`, // They show the tenant's status.
+}, "|") + `)$`)
+
 var leavingRequests = []request{
 	{as: browser, line: "GET /ui/tenants/$tenant/offboard?user=eve"},
 	{as: browser, line: "POST /ui/tenants/$tenant/offboard?user=eve", body: "confirm=eve", finishes: true, reads: readsEvents},
@@ -279,7 +309,7 @@ var leavingRequests = []request{
 // exemptRoutes are the routes that tenantRequests leaves out, by the reason.
 var exemptRoutes = map[string][]string{
 	"they concern the whole installation": {
-		"PUT /v1/keys/admin", "GET /v1/installation", "PUT /v1/installation", "GET /v1/setup", "POST /v1/setup:plan", "POST /v1/setup:manage",
+		"PUT /v1/keys/admin", "GET /v1/installation", "PUT /v1/installation", "POST /v1/setup:plan", "POST /v1/setup:manage",
 		"GET /v1/providers", "GET /v1/providers/{id}", "PUT /v1/providers/{id}", "DELETE /v1/providers/{id}", "GET /v1/scopes",
 		"GET /v1/cluster", "DELETE /v1/cluster/nodes/{id}", "POST /v1/cluster/nodes/{id}/drain", "DELETE /v1/cluster/nodes/{id}/drain",
 		"GET /v1/debug/pprof/{name}", "POST /v1/takeover", "GET /v1/seal/keys", "POST /v1/seal/rotate", "POST /v1/seal/rewrap", "GET /v1/backup",
