@@ -1,22 +1,20 @@
 package envelope
 
 import (
-	"strings"
+	"crypto/sha256"
 	"sync"
-
-	"github.com/tink-crypto/tink-go/v2/tink"
+	"unsafe"
 
 	"github.com/grantd/grantd/internal/util/cache"
 )
 
-// opened is a tenant's keyset, ready for use. It is never changed.
-type opened struct {
-	aead tink.AEAD
-	keys []Key
-}
+// OpenKeysetBytes is how much of the budget a keyset with one key takes.
+const OpenKeysetBytes = 136
 
-// keyBytes is about how much memory each key of an opened keyset takes.
-const keyBytes = 950
+// tenantHash stands for a tenant in the cache, where a string would be a pointer for the garbage collector to follow.
+type tenantHash [sha256.Size]byte
+
+func hashOf(tenant string) tenantHash { return sha256.Sum256([]byte(tenant)) }
 
 // flight is a keyset that is being fetched. The caller for which [keysetCache.join] returns first
 // fetches it, sets the result and calls [keysetCache.land]. Then done is closed, and others can
@@ -24,7 +22,7 @@ const keyBytes = 950
 type flight struct {
 	flightKey
 	done   chan struct{}
-	opened *opened
+	opened opened
 	err    error
 	// abandoned reports that the caller gave up. The result then says nothing about the
 	// keyset.
@@ -38,7 +36,7 @@ type flightKey struct {
 
 // keysetCache keeps keysets open, and merges concurrent fetches of the same one. All methods return at once.
 type keysetCache struct {
-	open *cache.Cache[string, *opened] // by tenant
+	open *cache.Cache[tenantHash, opened]
 
 	mu sync.Mutex // held for each change of open and flights
 	// flights are those whose keysets will be kept: forget removes them.
@@ -46,30 +44,26 @@ type keysetCache struct {
 }
 
 func newKeysetCache(budget *cache.Budget) *keysetCache {
-	return &keysetCache{open: cache.New[string, *opened](budget, cache.Keysets), flights: make(map[flightKey]*flight)}
+	return &keysetCache{open: cache.New[tenantHash, opened](budget, cache.Keysets), flights: make(map[flightKey]*flight)}
 }
 
-// get returns an open keyset, or nil.
-func (c *keysetCache) get(tenant string) *opened {
-	o, _ := c.open.Get(tenant)
-	return o
-}
+func (c *keysetCache) get(tenant string) (o opened, isOpen bool) { return c.open.Get(hashOf(tenant)) }
 
 // join returns the open keyset. If it is not open, join returns the flight that fetches it,
 // and whether the caller has to do that.
-func (c *keysetCache) join(tenant string, create bool) (o *opened, f *flight, first bool) {
+func (c *keysetCache) join(tenant string, create bool) (o opened, f *flight, first bool) {
 	key := flightKey{tenant, create}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if o, found := c.open.Peek(tenant); found {
+	if o, found := c.open.Peek(hashOf(tenant)); found {
 		return o, nil, false
 	}
 	if f := c.flights[key]; f != nil {
-		return nil, f, false
+		return o, f, false
 	}
 	f = &flight{flightKey: key, done: make(chan struct{})}
 	c.flights[key] = f
-	return nil, f, true
+	return o, f, true
 }
 
 // land completes a flight. It keeps the keyset, unless the tenant was forgotten meanwhile.
@@ -77,8 +71,8 @@ func (c *keysetCache) land(f *flight) {
 	c.mu.Lock()
 	if c.flights[f.flightKey] == f {
 		delete(c.flights, f.flightKey)
-		if f.opened != nil {
-			c.open.Put(strings.Clone(f.tenant), f.opened, keyBytes*len(f.opened.keys))
+		if f.err == nil && !f.abandoned {
+			c.open.Put(hashOf(f.tenant), f.opened, cap(f.opened.others)*int(unsafe.Sizeof(secretKey{})))
 		}
 	}
 	c.mu.Unlock()
@@ -91,7 +85,7 @@ func (c *keysetCache) forget(tenant string) {
 	defer c.mu.Unlock()
 	delete(c.flights, flightKey{tenant, false})
 	delete(c.flights, flightKey{tenant, true})
-	c.open.Delete(tenant)
+	c.open.Delete(hashOf(tenant))
 }
 
 // forgetAll is forget for all tenants.

@@ -121,7 +121,7 @@ func TestKeysetFromBeforeARotationIsNotCached(t *testing.T) {
 		if err := <-done; err != nil {
 			t.Error(err)
 		}
-		if s.cache.get("acme") != nil {
+		if _, isOpen := s.cache.get("acme"); isOpen {
 			t.Error("the old keyset is in the cache: new secrets would be sealed with the old key")
 		}
 	})

@@ -8,9 +8,7 @@ import (
 	"time"
 
 	"github.com/tink-crypto/tink-go/v2/aead"
-	"github.com/tink-crypto/tink-go/v2/aead/aesgcm"
 	"github.com/tink-crypto/tink-go/v2/keyset"
-	"github.com/tink-crypto/tink-go/v2/tink"
 
 	"github.com/grantd/grantd/internal/model"
 )
@@ -33,10 +31,25 @@ type Keysets interface {
 }
 
 // fetch loads a tenant's keyset and opens it. If create is set, it makes a missing one.
-func (s *Sealer) fetch(ctx context.Context, tenant string, create bool) (*opened, error) {
+func (s *Sealer) fetch(ctx context.Context, tenant string, create bool) (o opened, err error) {
+	wrapped, err := s.load(ctx, tenant, create)
+	if err != nil {
+		return o, err
+	}
+	handle, err := s.unwrap(tenant, wrapped)
+	if err != nil {
+		return o, err
+	}
+	if o, err = openedFrom(handle); err != nil {
+		return o, fmt.Errorf("keyset of tenant %q: %w", tenant, err)
+	}
+	return o, nil
+}
+
+func (s *Sealer) load(ctx context.Context, tenant string, create bool) (wrapped []byte, err error) {
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
-	wrapped, err := s.keysets.Load(ctx, tenant)
+	wrapped, err = s.keysets.Load(ctx, tenant)
 	if errors.Is(err, model.ErrNotFound) && create {
 		wrapped, err = s.create(ctx, tenant)
 	}
@@ -47,28 +60,7 @@ func (s *Sealer) fetch(ctx context.Context, tenant string, create bool) (*opened
 	if err != nil {
 		return nil, fmt.Errorf("keyset of tenant %q: %w", tenant, err)
 	}
-	handle, err := s.unwrap(tenant, wrapped)
-	if err != nil {
-		return nil, err
-	}
-	a, err := primitiveOf(handle)
-	if err != nil {
-		return nil, fmt.Errorf("keyset of tenant %q: %w", tenant, err)
-	}
-	return &opened{aead: a, keys: keysOf(handle, Keys(wrapped))}, nil
-}
-
-// primitiveOf returns the AEAD of a keyset. Most keysets have one key, and need none of the tables in which Tink
-// finds a ciphertext's key. Those would take a third of the memory, and most of the garbage collector's time.
-func primitiveOf(h *keyset.Handle) (tink.AEAD, error) {
-	entry, err := h.Primary()
-	if err != nil {
-		return nil, err
-	}
-	if key, ok := entry.Key().(*aesgcm.Key); ok && h.Len() == 1 {
-		return aesgcm.NewAEAD(key)
-	}
-	return aead.New(h)
+	return wrapped, nil
 }
 
 func (s *Sealer) create(ctx context.Context, tenant string) ([]byte, error) {

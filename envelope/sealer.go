@@ -3,7 +3,6 @@ package envelope
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 	"unsafe"
 
@@ -40,7 +39,7 @@ func (s *Sealer) Seal(ctx context.Context, label model.Label, secret model.Secre
 		return nil, err
 	}
 	plain := secret.Reveal() // Encrypt only reads it, so it needs no copy.
-	sealed, err := o.aead.Encrypt(unsafe.Slice(unsafe.StringData(plain), len(plain)), fieldData(label))
+	sealed, err := o.primary.encrypt(unsafe.Slice(unsafe.StringData(plain), len(plain)), fieldData(label))
 	if err != nil {
 		return nil, fmt.Errorf("seal %s of %s/%s: %w", label.Field, label.Tenant, label.Account, err)
 	}
@@ -56,20 +55,26 @@ func (s *Sealer) Open(ctx context.Context, label model.Label, sealed model.Seale
 	if err != nil {
 		return model.Secret{}, err
 	}
-	data := fieldData(label)
-	plain, err := o.aead.Decrypt(sealed, data)
-	if id, ok := sealed.Key(); err != nil && ok && !hasKey(o.keys, id) {
+	if _, hasID := sealed.Key(); hasID && o.keyOf(sealed) == nil {
 		// Another node may have made the key a moment ago.
 		if o, err = s.renew(ctx, label.Tenant); err != nil {
 			return model.Secret{}, err
 		}
-		plain, err = o.aead.Decrypt(sealed, data)
 	}
+	key := o.keyOf(sealed)
+	if key == nil {
+		return model.Secret{}, errSealed(label)
+	}
+	plain, err := key.decrypt(sealed, fieldData(label))
 	if err != nil {
-		return model.Secret{}, fmt.Errorf("%w: %s of %s/%s, generation %d", model.ErrSealed, label.Field, label.Tenant, label.Account, label.Generation)
+		return model.Secret{}, errSealed(label)
 	}
 	// Nothing else refers to plain, and a copy would be a quarter of what a request allocates.
 	return model.NewSecret(unsafe.String(unsafe.SliceData(plain), len(plain))), nil
+}
+
+func errSealed(label model.Label) error {
+	return fmt.Errorf("%w: %s of %s/%s, generation %d", model.ErrSealed, label.Field, label.Tenant, label.Account, label.Generation)
 }
 
 // Reseal returns a secret as the tenant's primary key seals it: the value itself, if that key
@@ -79,7 +84,7 @@ func (s *Sealer) Reseal(ctx context.Context, label model.Label, sealed model.Sea
 	if err != nil {
 		return nil, err
 	}
-	if id, ok := sealed.Key(); ok && id == o.keys[primary(o.keys)].ID {
+	if id, ok := sealed.Key(); ok && id == o.primary.id {
 		return sealed, nil
 	}
 	secret, err := s.Open(ctx, label, sealed)
@@ -91,17 +96,27 @@ func (s *Sealer) Reseal(ctx context.Context, label model.Label, sealed model.Sea
 
 // Keys describes the keys of a tenant, the oldest first. Its errors are those of Open.
 func (s *Sealer) Keys(ctx context.Context, tenant string) ([]Key, error) {
-	o, err := s.tenant(ctx, tenant, false)
+	wrapped, err := s.load(ctx, tenant, false)
 	if err != nil {
 		return nil, err
 	}
-	return slices.Clone(o.keys), nil
+	handle, err := s.unwrap(tenant, wrapped)
+	if err != nil {
+		return nil, err
+	}
+	return keysOf(handle, Keys(wrapped)), nil
+}
+
+// Preload puts a tenant's keyset into the cache. Its errors are those of Open.
+func (s *Sealer) Preload(ctx context.Context, tenant string) error {
+	_, err := s.tenant(ctx, tenant, false)
+	return err
 }
 
 // renew returns a tenant's keyset with all keys that exist now.
-func (s *Sealer) renew(ctx context.Context, tenant string) (*opened, error) {
+func (s *Sealer) renew(ctx context.Context, tenant string) (opened, error) {
 	if err := s.keysets.Current(ctx); err != nil {
-		return nil, fmt.Errorf("keyset of tenant %q: %w", tenant, err)
+		return opened{}, fmt.Errorf("keyset of tenant %q: %w", tenant, err)
 	}
 	s.cache.forget(tenant)
 	return s.tenant(ctx, tenant, false)
@@ -117,14 +132,14 @@ func (s *Sealer) ForgetAll() { s.cache.forgetAll() }
 // tenant returns the tenant's keyset from the cache, or fetches it. Callers that need the
 // same keyset share one fetch, which the first of them does. If that one gives up, the next
 // one takes over.
-func (s *Sealer) tenant(ctx context.Context, tenant string, create bool) (*opened, error) {
-	if o := s.cache.get(tenant); o != nil {
+func (s *Sealer) tenant(ctx context.Context, tenant string, create bool) (opened, error) {
+	if o, isOpen := s.cache.get(tenant); isOpen {
 		return o, nil
 	}
 	for {
 		o, f, first := s.cache.join(tenant, create)
 		switch {
-		case o != nil:
+		case f == nil:
 			return o, nil
 		case first:
 			return s.lead(ctx, f)
@@ -135,13 +150,13 @@ func (s *Sealer) tenant(ctx context.Context, tenant string, create bool) (*opene
 				return f.opened, f.err
 			}
 		case <-ctx.Done():
-			return nil, fmt.Errorf("keyset of tenant %q: %w", tenant, context.Cause(ctx))
+			return opened{}, fmt.Errorf("keyset of tenant %q: %w", tenant, context.Cause(ctx))
 		}
 	}
 }
 
 // lead fetches a keyset for all callers that wait for it.
-func (s *Sealer) lead(ctx context.Context, f *flight) (*opened, error) {
+func (s *Sealer) lead(ctx context.Context, f *flight) (opened, error) {
 	f.abandoned = true // in case that Keysets panics: the others then try themselves
 	defer s.cache.land(f)
 	f.opened, f.err = s.fetch(ctx, f.tenant, f.create)

@@ -129,7 +129,7 @@ func TestNoCacheKeepsADeletedTenant(t *testing.T) {
 				}
 			}
 			for _, at := range f.Names() {
-				if _, err := f.Core(at).Sealer.Keys(t.Context(), tenant); err == nil {
+				if err := f.Core(at).Sealer.Preload(t.Context(), tenant); err == nil {
 					t.Errorf("%s still has the keys of %s", at, tenant)
 				}
 			}

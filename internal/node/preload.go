@@ -3,9 +3,12 @@ package node
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
+	"github.com/grantd/grantd/envelope"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/util/cache"
 	"github.com/grantd/grantd/internal/util/time/retry"
 	"github.com/grantd/grantd/storage"
 )
@@ -14,11 +17,13 @@ import (
 // to fill its caches, and a follower opens no keysets for them. So the node fills its caches once, in the background.
 
 const (
-	// preloadStep is how many accounts are loaded between two pauses.
+	// preloadStep is how many accounts or keysets are loaded between two pauses.
 	preloadStep = 64
 	// preloadPercent is how much of the budget the preload may fill. It must not evict what callers have read.
 	preloadPercent = 95
 )
+
+var errNoRoom = errors.New("the cache has no room for more")
 
 func (core *Core) startPreload(ctx context.Context) {
 	core.isPreloading.Store(true)
@@ -29,13 +34,51 @@ func (core *Core) startPreload(ctx context.Context) {
 				return
 			}
 		}
-		for shard := range uint16(core.host.Shards()) { // Their raft groups may not be open yet.
-			if err := core.preloadShard(ctx, core.db.Group(shard)); err != nil {
-				core.log.Debug("the caches were not preloaded; reads will fill them", "err", err)
-				return
-			}
+		if err := core.preload(ctx); err != nil {
+			core.log.Debug("the caches were not preloaded; reads will fill them", "err", err)
 		}
 	})
+}
+
+func (core *Core) preload(ctx context.Context) error {
+	if err := core.preloadKeysets(ctx); err != nil {
+		return err
+	}
+	for shard := range uint16(core.host.Shards()) { // Their raft groups may not be open yet.
+		if err := core.preloadShard(ctx, core.db.Group(shard)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// preloadKeysets opens as many keysets as their share of the budget holds. They come first, because a keyset saves
+// as much work as an account, in a small part of the memory.
+func (core *Core) preloadKeysets(ctx context.Context) error {
+	room := int(core.Caches.Share(cache.Keysets).Limit() / envelope.OpenKeysetBytes)
+	var tenants []string
+	err := core.keysets().Each(func(tenant string, _ []byte) error {
+		if len(tenants) == room {
+			return errNoRoom
+		}
+		tenants = append(tenants, tenant)
+		return nil
+	})
+	if err != nil && !errors.Is(err, errNoRoom) {
+		return err
+	}
+	for step := range slices.Chunk(tenants, preloadStep) {
+		begun := time.Now()
+		for _, tenant := range step {
+			if err := core.Sealer.Preload(ctx, tenant); err != nil && !wasDeleted(err) {
+				return err
+			}
+		}
+		if !retry.Sleep(ctx, time.Since(begun)) {
+			return ctx.Err()
+		}
+	}
+	return nil
 }
 
 // preloadShard loads accounts and their tenants' keysets while the budget has room. It pauses for half of the time.
@@ -60,10 +103,14 @@ func (core *Core) preloadShard(ctx context.Context, shard *storage.Group) error 
 func (core *Core) preloadAccount(ctx context.Context, shard *storage.Group, ref model.Ref) error {
 	_, _, err := shard.CachedAccount(ref)
 	if err == nil {
-		_, err = core.Sealer.Keys(ctx, ref.Tenant)
+		err = core.Sealer.Preload(ctx, ref.Tenant)
 	}
-	if errors.Is(err, model.ErrNotFound) || errors.Is(err, model.ErrSealed) { // It was deleted meanwhile.
+	if wasDeleted(err) {
 		return nil
 	}
 	return err
+}
+
+func wasDeleted(err error) bool {
+	return errors.Is(err, model.ErrNotFound) || errors.Is(err, model.ErrSealed)
 }
