@@ -74,11 +74,12 @@ type importer struct {
 	totals  tally // the accounts among the keys
 	class   class // of the last one
 
-	table *sstable.Writer
-	size  int // of the present table
-	paths []string
-	key   []byte // scratch: the full key
-	last  []byte // the key before it, to see that they are in order
+	table      *sstable.Writer
+	size       int  // of the present table
+	hasRecords bool // the present table is one of accounts, which get tables of their own
+	paths      []string
+	key        []byte // scratch: the full key
+	last       []byte // the key before it, to see that they are in order
 }
 
 func (im *importer) run() error {
@@ -114,6 +115,12 @@ func (im *importer) add(key, value []byte) error {
 	if err := im.group.db.reserve.Take(len(im.key) + len(value)); err != nil {
 		return err
 	}
+	if isRecord := len(im.key) > groupKeyLen+1 && isAccount(im.key[groupKeyLen+1:]); isRecord != im.hasRecords {
+		if err := im.closeTable(); err != nil {
+			return err
+		}
+		im.hasRecords = isRecord
+	}
 	if im.table == nil {
 		if err := im.openTable(); err != nil {
 			return err
@@ -125,7 +132,7 @@ func (im *importer) add(key, value []byte) error {
 		if value, err = encodeApplied(im.applied, derived{}); err != nil {
 			return err
 		}
-	case isAccount(im.key[groupKeyLen+1:]):
+	case im.hasRecords:
 		im.class = classOf(value[revLen:], im.class)
 		im.totals.add(im.class, 1)
 	}
@@ -173,6 +180,9 @@ func (im *importer) openTable() error {
 	im.paths = append(im.paths, path)
 	file = vfs.NewSyncingFile(file, vfs.SyncingFileOptions{BytesPerSync: BytesPerSync})
 	options := db.tableOptions()
+	if im.hasRecords {
+		options.BlockSize = recordBlockBytes
+	}
 	im.table, im.size = sstable.NewWriter(objstorageprovider.NewFileWritable(file), options), 0
 	return nil
 }

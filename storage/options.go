@@ -167,6 +167,7 @@ func (o Options) pebble(fs vfs.FS, lock *pebble.Lock, db *DB) *pebble.Options {
 		p.Levels[i].BlockSize = blockBytes
 		p.Levels[i].FilterPolicy = keyFilter
 	}
+	p.Levels[0].BlockSize = recordBlockBytes // which a flush also uses for its file of values
 	return p
 }
 
@@ -194,10 +195,13 @@ func (db *DB) separateValues() pebble.ValueSeparationPolicy {
 // it. More would delay the syncs of other files.
 const BytesPerSync = 512 << 10
 
-// Blocks of 16 KiB and a filter of 10 bits a key, in every table.
 const (
+	// blockBytes is large enough to compress histories and the audit log well.
 	blockBytes = 16 << 10
-	keyFilter  = bloom.FilterPolicy(10)
+	// recordBlockBytes is for blocks of accounts. They hardly compress, and each read of one copies its whole block.
+	recordBlockBytes = 4 << 10
+	// keyFilter has 10 bits for each key.
+	keyFilter = bloom.FilterPolicy(10)
 )
 
 // tableOptions are the options of tables that are written outside Pebble.

@@ -8,8 +8,10 @@ import (
 	"maps"
 	"math/rand/v2"
 	"reflect"
+	"slices"
 	"testing"
 
+	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/grantd/grantd/internal/model"
@@ -163,6 +165,33 @@ func TestLargeSnapshotIsCutIntoTables(t *testing.T) {
 	}
 	if !maps.Equal(dump(t, src), dump(t, dst)) {
 		t.Error("the states differ")
+	}
+}
+
+func TestImportedAccountsWithLongTokensHaveABlockEach(t *testing.T) {
+	const accounts, tokenBytes = 40, 4000
+	src, dst := openMem(t).Group(1), openMem(t).Group(1)
+	for i := range accounts {
+		a := model.Account{Ref: model.Ref{Tenant: "acme", ID: fmt.Sprint("a", i)}}
+		a.Credential.AccessToken = make([]byte, tokenBytes)
+		apply(t, src, uint64(i+1), Batch{Puts: []Put{{Key: accountKey(a.Ref), Value: encodeAccount(&a)}}})
+	}
+	var state bytes.Buffer
+	if _, err := src.Export(&state); err != nil {
+		t.Fatal(err)
+	}
+	if err := dst.Import(&state); err != nil {
+		t.Fatal(err)
+	}
+	levels, err := dst.db.pdb.SSTables(pebble.WithProperties())
+	if err != nil {
+		t.Fatal(err)
+	}
+	hasABlockEach := func(table pebble.SSTableInfo) bool {
+		return table.Properties.NumEntries == accounts && table.Properties.NumDataBlocks == accounts
+	}
+	if !slices.ContainsFunc(slices.Concat(levels...), hasABlockEach) {
+		t.Errorf("no table has the %d accounts in as many blocks", accounts)
 	}
 }
 
