@@ -37,7 +37,8 @@ func Yield() time.Duration {
 	return time.Since(begun)
 }
 
-// Limit returns for how many accounts the gate lets callers in at once, however saturated the processors are.
+// Limit returns for how many accounts the gate lets callers in at once on saturated processors, unless it must
+// refuse others.
 func (g *Gate) Limit() int { return g.limit.lowest }
 
 // Enter waits until a caller may ask for the refresh of an account. Call leave when the caller has its answer, also
@@ -55,6 +56,9 @@ func (g *Gate) Enter(ctx context.Context, integration string, ref model.Ref) (le
 	if turn == nil {
 		if err != nil && !IsRefusal(err) {
 			err = refusal(0)
+		}
+		if err != nil && ctx.Err() == nil {
+			g.limit.noteRefusal()
 		}
 		return func() {}, err
 	}

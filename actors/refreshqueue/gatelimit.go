@@ -7,9 +7,12 @@ import (
 )
 
 const (
-	// turnsPerProcessor keep the processors busy while some refreshes wait for disks and providers. DESIGN.md says why
-	// there are never fewer.
+	// turnsPerProcessor keep the processors busy while some refreshes wait for disks and providers.
 	turnsPerProcessor = 40
+	// There are fewer turns, down to a floodDivisor-th, only if callers wait for a processor for floodDelay while the
+	// gate refuses others. DESIGN.md says why.
+	floodDivisor = 4
+	floodDelay   = 20 * time.Millisecond
 	// sampleInterval is how often the wait for a processor is measured, which costs processor time too.
 	sampleInterval = 10 * time.Millisecond
 	// The processors count as saturated for saturationMemory after a caller has waited saturationDelay for one.
@@ -34,6 +37,7 @@ type gateLimit struct {
 	turns       float64
 	sampledAt   time.Time
 	saturatedAt time.Time
+	refusedAt   time.Time
 }
 
 // measure returns the current limit, and whether the processors were saturated lately.
@@ -53,10 +57,15 @@ func (l *gateLimit) measure(callersQueue bool) (turns int, isSaturated bool) {
 func (l *gateLimit) isSaturated() bool { return time.Since(l.saturatedAt) < saturationMemory }
 
 func (l *gateLimit) adjust(delay, sinceLastSample time.Duration, callersQueue bool) {
+	isRefusing := time.Since(l.refusedAt) < saturationMemory
+	if !isRefusing {
+		l.turns = max(l.turns, float64(l.lowest))
+	}
 	switch {
+	case delay > floodDelay && isRefusing:
+		l.shrink(float64(l.lowest) / floodDivisor)
 	case delay > saturationDelay:
-		l.saturatedAt = time.Now()
-		l.turns = max(l.turns*shrinkFactor, float64(l.lowest))
+		l.shrink(min(l.turns, float64(l.lowest)))
 	case time.Since(l.saturatedAt) < holdTime:
 	case callersQueue && l.isSaturated(): // A gap between samples may have been a stall.
 		l.grow(sampleInterval)
@@ -65,6 +74,17 @@ func (l *gateLimit) adjust(delay, sinceLastSample time.Duration, callersQueue bo
 	case !l.isSaturated(): // The next saturation may have other providers.
 		l.turns = float64(l.lowest)
 	}
+}
+
+func (l *gateLimit) noteRefusal() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.refusedAt = time.Now()
+}
+
+func (l *gateLimit) shrink(least float64) {
+	l.saturatedAt = time.Now()
+	l.turns = max(l.turns*shrinkFactor, least)
 }
 
 func (l *gateLimit) grow(calmFor time.Duration) {

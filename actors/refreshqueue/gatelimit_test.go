@@ -29,3 +29,35 @@ func TestTheLimitRisesOnlyIfLongWaitsAreRare(t *testing.T) {
 		})
 	}
 }
+
+func TestTheLimitFallsBelowItsUsualLowestOnlyInAFlood(t *testing.T) {
+	for name, c := range map[string]struct {
+		delay      time.Duration
+		isRefusing bool
+		want       int
+	}{
+		"others' work saturates the processors":  {10 * floodDelay, false, turnsPerProcessor},
+		"callers of a slow provider are refused": {floodDelay, true, turnsPerProcessor},
+		"a flood":                                {2 * floodDelay, true, turnsPerProcessor / floodDivisor},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			gate := NewGate(1, func() time.Duration { return c.delay })
+			limitAfter := func(length time.Duration, isRefusing bool) (turns int) {
+				for range length / sampleInterval {
+					if isRefusing {
+						gate.limit.noteRefusal()
+					}
+					turns, _ = gate.limit.measure(true)
+					time.Sleep(sampleInterval)
+				}
+				return turns
+			}
+			if turns := limitAfter(time.Second, c.isRefusing); turns != c.want {
+				t.Errorf("%s: the limit is %d, want %d", name, turns, c.want)
+			}
+			if turns := limitAfter(2*saturationMemory, false); turns != turnsPerProcessor {
+				t.Errorf("%s: after the refusals, the limit is %d", name, turns)
+			}
+		})
+	}
+}
