@@ -26,10 +26,14 @@ func Run(read func() error) error {
 	return err
 }
 
-// growStack grows the stack in one step, while there are hardly any frames to copy.
+// growStack grows the stack in one step, while there are hardly any frames to copy. The frame takes its room even
+// for the index 0, with which it is not cleared.
 //
 //go:noinline
 func growStack(index int) byte {
+	if index == 0 {
+		return 0
+	}
 	var frame [readStackBytes]byte
 	return frame[index]
 }
