@@ -34,6 +34,7 @@ import (
 	"github.com/grantd/grantd/internal/providers/integration"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/internal/serving/httpapi"
+	"github.com/grantd/grantd/internal/util/cache"
 	"github.com/grantd/grantd/internal/util/outgoing"
 	"github.com/grantd/grantd/storage"
 	"github.com/grantd/grantd/wire"
@@ -78,9 +79,9 @@ func benchDir(b *testing.B) string {
 }
 
 // reserve makes the garbage collector count what that many nodes hold in reserve; see
-// Node.gcBallast. Benchmarks in this process have no Node around their Core.
+// cache.ProcessBudget. Benchmarks in this process have no Node around their Core.
 func reserve(b *testing.B, nodes int) {
-	spare := make([]byte, nodes*gcBallastBytes)
+	spare := make([]byte, nodes*cache.BallastBytes)
 	b.Cleanup(func() { runtime.KeepAlive(spare) })
 }
 

@@ -76,14 +76,7 @@ type Node struct {
 	listenerClosed atomic.Bool // the listener has closed, and connections must close too
 	failed         chan error
 	served         chan struct{}
-
-	// gcBallast is never touched, so it takes no memory. But the garbage collector, which runs
-	// when the heap has doubled, counts it. Without it, a node's heap is so small compared
-	// with what it allocates that the collector runs twenty times a second.
-	gcBallast []byte
 }
-
-const gcBallastBytes = 96 << 20
 
 // Start starts a node and returns when it serves. While it waits for other nodes of its
 // cluster, until ctx is done, it answers probes. The admin key's file must exist.
@@ -99,7 +92,7 @@ func Start(ctx context.Context, o Options) (*Node, error) {
 		return nil, err
 	}
 	n := newStartingNode(&fdLimitListener{Listener: ln, log: loglimit.New(o.Logger, time.Minute, 1)}, c.HTTP, o.Logger)
-	n.name, n.version, n.cert, n.gcBallast = c.Node.Name, o.Version, cert, make([]byte, gcBallastBytes)
+	n.name, n.version, n.cert = c.Node.Name, o.Version, cert
 	if err := n.start(ctx, o); err != nil {
 		return nil, errors.Join(err, n.running.stop(context.WithoutCancel(ctx)))
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/access"
 	"github.com/grantd/grantd/internal/serving/httpapi"
+	"github.com/grantd/grantd/internal/util/cache"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -124,7 +125,7 @@ func startOverloadNode(b *testing.B) *overloadNode {
 func runOverloadNode(dir string) error {
 	ctx := context.Background()
 	RaiseGOMAXPROCS()
-	spare := make([]byte, gcBallastBytes) // see Node.gcBallast
+	spare := make([]byte, cache.BallastBytes) // see cache.ProcessBudget
 	kek, err := envelope.OpenKEK("file://"+filepath.Join(dir, "kek.json"), true)
 	if err != nil {
 		return err

@@ -41,6 +41,9 @@ var kinds = [...]struct {
 // Budget bounds the memory of all caches that were made with it. It is safe for concurrent use.
 type Budget struct {
 	maxBytes int64
+	// ballast is never touched, so it takes no memory. But the garbage collector, which runs when the heap has
+	// doubled, counts it. Without it, a small node would collect twenty times a second.
+	ballast []byte
 
 	mu    sync.Mutex // held for each change of any of the caches, and never for a read
 	limit int64      // at most maxBytes

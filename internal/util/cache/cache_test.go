@@ -1,6 +1,7 @@
 package cache
 
 import (
+	"context"
 	"math/rand/v2"
 	"runtime"
 	"runtime/debug"
@@ -135,6 +136,24 @@ func TestBudgetFollowsTheMemoryLimit(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestBallastGoesWhenTheHeapNearsTheLimit(t *testing.T) {
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(400 << 20))
+	for otherBytes, wantBallast := range map[int]bool{0: true, 150 << 20: false} {
+		synctest.Test(t, func(t *testing.T) {
+			budget := ProcessBudget()
+			others := make([]byte, otherBytes)
+			runtime.GC()
+			ctx, cancel := context.WithTimeout(t.Context(), 2*checkEvery)
+			defer cancel()
+			budget.FollowMemoryLimit(ctx)
+			runtime.KeepAlive(others)
+			if hasBallast := budget.ballast != nil; hasBallast != wantBallast {
+				t.Errorf("beside %d bytes, the ballast is kept: %v", otherBytes, hasBallast)
+			}
+		})
+	}
 }
 
 func TestAShareUsesSpareMemoryAndGivesItBack(t *testing.T) {

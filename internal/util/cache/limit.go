@@ -20,6 +20,8 @@ const (
 	// maxLivePercent is how much of the memory limit may survive a garbage collection before the caches shrink. The
 	// rest is room for garbage, without which the collector would run all the time.
 	maxLivePercent = 80
+	// BallastBytes is the size of [Budget.ballast].
+	BallastBytes = 96 << 20
 	// checkEvery is how often the budget looks for a new garbage collection.
 	checkEvery = 200 * time.Millisecond
 )
@@ -32,14 +34,20 @@ func memoryLimit() (bytes int64, isSet bool) {
 
 // ProcessBudget returns a budget of half of the memory limit, or of up to [DefaultBytes] if there is no limit.
 func ProcessBudget() *Budget {
+	b := NewBudget(processBytes())
+	b.ballast = make([]byte, BallastBytes)
+	return b
+}
+
+func processBytes() int64 {
 	if limit, isSet := memoryLimit(); isSet {
-		return NewBudget(max(limit/2, minBytes))
+		return max(limit/2, minBytes)
 	}
 	machine, err := memlimit.FromSystem()
 	if err != nil {
-		return NewBudget(DefaultBytes)
+		return DefaultBytes
 	}
-	return NewBudget(withoutLimit(int64(machine)))
+	return withoutLimit(int64(machine))
 }
 
 // withoutLimit returns the budget on a machine with some memory, of which other programs may need most.
@@ -56,8 +64,12 @@ func (b *Budget) FollowMemoryLimit(ctx context.Context) {
 			continue
 		}
 		handled = use.collections
+		inUse := use.live - int64(len(b.ballast))
+		if use.live > limit/2 { // From here on the limit times the collections, and the ballast only takes room.
+			b.ballast = nil
+		}
 		usedBefore := b.Used()
-		b.fit(limit, use.live)
+		b.fit(limit, inUse)
 		if b.Limit() < usedBefore { // A collection that is under way counts the evicted entries as live.
 			handled = readMemoryUse().collections + 1
 		}
