@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"math/rand/v2"
+	"net/http"
 	"slices"
 	"strings"
 	"sync"
@@ -111,6 +112,26 @@ func TestADeadEndPointHoldsUpNoOther(t *testing.T) {
 			t.Errorf("%d of %d taken after it came back", len(got), len(want))
 		}
 		r.checkStandings()
+	})
+}
+
+func TestABacklogDoesNotRaiseTheCostOfADelivery(t *testing.T) {
+	in(t, Policy{}, func(t *testing.T, r *rig) {
+		const events = 200
+		r.put("slow", nil)
+		r.answer("slow", func(receipt) int {
+			time.Sleep(time.Second)
+			return http.StatusOK
+		})
+		r.start()
+		for i := range events {
+			r.emit(i, model.EventCreated)
+			pass(time.Millisecond)
+		}
+		pass(events/8*time.Second + time.Second)
+		if taken := len(r.taken("slow")); taken != events || r.dueRead > 2*events {
+			t.Errorf("%d of %d deliveries were made, and %d read", taken, events, r.dueRead)
+		}
 	})
 }
 

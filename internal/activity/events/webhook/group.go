@@ -250,6 +250,9 @@ func (g *group) lane(webhook string) *lane {
 	return l
 }
 
+// starve notes that nothing can be sent until a permit is free.
+func (l *lane) starve() { l.starved, l.look, l.next = true, false, time.Time{} }
+
 // lookAgain notes that a delivery is due at a time.
 func (l *lane) lookAgain(at time.Time) {
 	l.look = true

@@ -35,20 +35,25 @@ func (g *group) launch(ctx context.Context) (next time.Time, err error) {
 
 // launchTo sends what is due to one endpoint.
 func (g *group) launchTo(ctx context.Context, e *delivery.Endpoint, l *lane, now time.Time) error {
+	// During a backlog, each permit that becomes free wakes all groups. Those that come too late must read nothing.
+	free := g.d.permits.free(e.ID, g.wake)
+	if free == 0 {
+		l.starve()
+		return nil
+	}
+	limit := free + 1 // The last one makes the lane wait for a permit.
 	skip := func(p delivery.Place) bool { _, flies := l.flying[p]; return flies }
-	due, next, err := g.store.DueDeliveries(e.ID, l.from, now, skip, g.d.policy.Concurrency)
+	due, next, err := g.store.DueDeliveries(e.ID, l.from, now, skip, limit)
 	if err != nil {
 		return err
 	}
-	// If as many are due as there are permits, more may be due. They are found when a permit
-	// is free.
-	l.look, l.next = len(due) == g.d.policy.Concurrency, next
+	l.look, l.next = len(due) == limit, next // More may be due.
 	if l.look {
 		l.next = time.Time{}
 	}
 	for i := range due {
 		if !g.d.permits.take(e.ID, g.wake) {
-			l.starved, l.look, l.next = true, false, time.Time{}
+			l.starve()
 			next = due[i].NextAt
 			break
 		}

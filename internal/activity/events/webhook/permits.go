@@ -20,15 +20,29 @@ func newPermits(limit int) *permits {
 func (p *permits) take(webhook string, wake chan<- struct{}) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.taken[webhook] < p.limit {
-		p.taken[webhook]++
-		return true
+	if p.freeOrWait(webhook, wake) == 0 {
+		return false
+	}
+	p.taken[webhook]++
+	return true
+}
+
+// free is like [permits.take], but only counts the permits that could be taken.
+func (p *permits) free(webhook string, wake chan<- struct{}) int {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.freeOrWait(webhook, wake)
+}
+
+func (p *permits) freeOrWait(webhook string, wake chan<- struct{}) int {
+	if free := p.limit - p.taken[webhook]; free > 0 {
+		return free
 	}
 	if p.waiting[webhook] == nil {
 		p.waiting[webhook] = make(map[chan<- struct{}]struct{})
 	}
 	p.waiting[webhook][wake] = struct{}{}
-	return false
+	return 0
 }
 
 // give returns a permit, and wakes all groups that wait for one.

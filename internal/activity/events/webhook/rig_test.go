@@ -44,6 +44,7 @@ type rig struct {
 	receipts  []receipt
 	at        map[string]int // messages under way
 	most      map[string]int
+	dueRead   int // deliveries that were read to be sent
 }
 
 // receipt is a message that a receiver got.
@@ -100,6 +101,14 @@ func (s groupStore) Grown() <-chan struct{} {
 	s.r.mu.Lock()
 	defer s.r.mu.Unlock()
 	return s.r.bell
+}
+
+func (s groupStore) DueDeliveries(webhook string, from, now time.Time, skip func(delivery.Place) bool, limit int) ([]delivery.Delivery, time.Time, error) {
+	due, next, err := s.Group.DueDeliveries(webhook, from, now, skip, limit)
+	s.r.mu.Lock()
+	defer s.r.mu.Unlock()
+	s.r.dueRead += len(due)
+	return due, next, err
 }
 
 func (s groupStore) Barrier(ctx context.Context) error { return ctx.Err() }
