@@ -3,7 +3,7 @@ package rotation
 import (
 	"bytes"
 	"encoding/base64"
-	"encoding/json"
+	"encoding/json/jsontext"
 
 	"github.com/grantd/grantd/internal/model"
 )
@@ -15,20 +15,20 @@ func SealedIn(record []byte, fn func(model.Sealed) error) error {
 	if _, ok := model.Sealed(record).Key(); ok {
 		return fn(record)
 	}
-	if !bytes.HasPrefix(record, []byte("{")) {
+	// Most records have no secret, and parsing them would be most of a count's work.
+	if !bytes.HasPrefix(record, []byte("{")) || !bytes.Contains(record, sealedStart) {
 		return nil
 	}
-	d := json.NewDecoder(bytes.NewReader(record))
+	d := jsontext.NewDecoder(bytes.NewReader(record), jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 	for {
-		token, err := d.Token()
+		token, err := d.ReadToken()
 		if err != nil {
 			return nil // the end, or not JSON
 		}
-		text, ok := token.(string)
-		if !ok || text == "" || text[0] != 'A' { // as the first byte of a sealed value is written
+		if token.Kind() != jsontext.KindString {
 			continue
 		}
-		v, err := base64.StdEncoding.DecodeString(text)
+		v, err := base64.StdEncoding.DecodeString(token.String())
 		if _, ok := model.Sealed(v).Key(); ok && err == nil {
 			if err := fn(v); err != nil {
 				return err
@@ -36,3 +36,6 @@ func SealedIn(record []byte, fn func(model.Sealed) error) error {
 		}
 	}
 }
+
+// sealedStart is how every sealed value begins in JSON.
+var sealedStart = []byte(`"A`)

@@ -21,6 +21,8 @@ type Keysets interface {
 	Current(ctx context.Context) error
 	// Each calls fn with all keysets, in order of their tenants, until fn fails.
 	Each(fn func(tenant string, wrapped []byte) error) error
+	// Tenants returns up to limit tenants that have a keyset and follow after, in order.
+	Tenants(after string, limit int) ([]string, error)
 	// Asked returns when new keys for all tenants were last asked for; zero: never. Ask notes
 	// that they are asked for.
 	Asked() (time.Time, error)

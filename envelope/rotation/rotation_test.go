@@ -128,6 +128,16 @@ func (w *world) Replace(_ context.Context, tenant string, old, wrapped []byte) e
 
 func (w *world) Current(context.Context) error { return nil }
 
+func (w *world) Tenants(after string, limit int) (tenants []string, err error) {
+	err = w.Each(func(tenant string, _ []byte) error {
+		if tenant > after && len(tenants) < limit {
+			tenants = append(tenants, tenant)
+		}
+		return nil
+	})
+	return tenants, err
+}
+
 func (w *world) Each(fn func(tenant string, wrapped []byte) error) error {
 	w.mu.Lock()
 	all := maps.Clone(w.keysets)

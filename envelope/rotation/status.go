@@ -2,7 +2,6 @@ package rotation
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -104,24 +103,12 @@ func (r *Rotation) Status(ctx context.Context, tenant, after string, limit int) 
 
 // page returns up to limit tenants that follow after, and the last of them if there are more.
 func (r *Rotation) page(after string, limit int) (tenants []string, next string, err error) {
-	err = r.cfg.Keysets.Each(func(tenant string, _ []byte) error {
-		if tenant <= after {
-			return nil
-		}
-		if len(tenants) == limit {
-			next = tenants[limit-1]
-			return errFull
-		}
-		tenants = append(tenants, tenant)
-		return nil
-	})
-	if errors.Is(err, errFull) {
-		err = nil
+	tenants, err = r.cfg.Keysets.Tenants(after, limit+1)
+	if len(tenants) > limit {
+		return tenants[:limit], tenants[limit-1], err
 	}
-	return tenants, next, err
+	return tenants, "", err
 }
-
-var errFull = errors.New("the page is full")
 
 // totals are the answers of all nodes.
 type totals struct {

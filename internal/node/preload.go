@@ -3,7 +3,6 @@ package node
 import (
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"github.com/grantd/grantd/envelope"
@@ -22,8 +21,6 @@ const (
 	// preloadPercent is how much of the budget the preload may fill. It must not evict what callers have read.
 	preloadPercent = 95
 )
-
-var errNoRoom = errors.New("the cache has no room for more")
 
 func (core *Core) startPreload(ctx context.Context) {
 	core.isPreloading.Store(true)
@@ -56,29 +53,21 @@ func (core *Core) preload(ctx context.Context) error {
 // as much work as an account, in a small part of the memory.
 func (core *Core) preloadKeysets(ctx context.Context) error {
 	room := int(core.Caches.Share(cache.Keysets).Limit() / envelope.OpenKeysetBytes)
-	var tenants []string
-	err := core.keysets().Each(func(tenant string, _ []byte) error {
-		if len(tenants) == room {
-			return errNoRoom
-		}
-		tenants = append(tenants, tenant)
-		return nil
-	})
-	if err != nil && !errors.Is(err, errNoRoom) {
-		return err
-	}
-	for step := range slices.Chunk(tenants, preloadStep) {
+	var last string
+	for ; ctx.Err() == nil && room > 0; room -= preloadStep {
 		begun := time.Now()
-		for _, tenant := range step {
-			if err := core.Sealer.Preload(ctx, tenant); err != nil && !wasDeleted(err) {
+		tenants, err := core.keysets().Tenants(last, min(room, preloadStep))
+		if err != nil || len(tenants) == 0 {
+			return err
+		}
+		for _, last = range tenants {
+			if err := core.Sealer.Preload(ctx, last); err != nil && !wasDeleted(err) {
 				return err
 			}
 		}
-		if !retry.Sleep(ctx, time.Since(begun)) {
-			return ctx.Err()
-		}
+		retry.Sleep(ctx, time.Since(begun))
 	}
-	return nil
+	return ctx.Err()
 }
 
 // preloadShard loads accounts and their tenants' keysets while the budget has room. It pauses for half of the time.

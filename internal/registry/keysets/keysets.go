@@ -37,6 +37,22 @@ func (k Store) Each(fn func(tenant string, wrapped []byte) error) error {
 	})
 }
 
+// Tenants returns up to limit tenants that have a keyset and follow after, in order.
+func (k Store) Tenants(after string, limit int) (tenants []string, err error) {
+	errFull := errors.New("the page is full")
+	err = k.KV.ScanAfter(Prefix, after, func(key string, _ []byte, _ uint64) error {
+		if len(tenants) == limit {
+			return errFull
+		}
+		tenants = append(tenants, strings.TrimPrefix(key, Prefix))
+		return nil
+	})
+	if errors.Is(err, errFull) {
+		err = nil
+	}
+	return tenants, err
+}
+
 // Create implements envelope.Keysets.
 func (k Store) Create(ctx context.Context, tenant string, wrapped []byte) ([]byte, error) {
 	return registry.CreateOnce(ctx, k.KV, Prefix+tenant, func() ([]byte, error) { return wrapped, nil })
