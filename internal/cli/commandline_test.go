@@ -85,9 +85,17 @@ func TestEveryCommandHasHelp(t *testing.T) {
 }
 
 func TestAnEmptyArgumentIsRefused(t *testing.T) {
-	for _, line := range [][]string{{"tenants", "delete", ""}, {"retry", "", "--integration", "crm"}, {"keys", "delete", " "}, {"backup", ""}} {
+	for _, line := range [][]string{{"tenants", "delete", ""}, {"retry", "", "--integration", "crm"}, {"keys", "delete", " "}, {"backup", ""}, {"tenants", "rename", "", "Acme"}} {
 		if got := parse(line...); got.Code != command.ExitUsage || !strings.Contains(got.Stderr, " is empty") {
 			t.Errorf("%q: %+v", line, got.Result)
+		}
+	}
+}
+
+func TestAnEmptyArgumentWithAMeaningIsAccepted(t *testing.T) {
+	for _, line := range []string{"accounts rename a/b", "tenants rename a", "installation rename", "call a/b"} {
+		if got := parse(append(strings.Fields(line), "")...); got.Code != command.ExitDone {
+			t.Errorf("%s: %+v", line, got.Result)
 		}
 	}
 }
@@ -106,7 +114,8 @@ func TestEveryFlagRefusesOneDashAndEmptyText(t *testing.T) {
 				refuses("--"+f.Name+" has no value before --help", "--"+f.Name, "--help")
 				refuses("--"+f.Name+" has no value before --help", "--"+f.Name, "--help=true")
 			}
-			if isPosition := f.Name == "cursor" || f.Name == "after"; f.Value.Type() == "string" && !isPosition {
+			mayBeEmpty := f.Name == "cursor" || f.Name == "after" || f.Name == "name" && cmd.CommandPath() == "grantd accounts edit"
+			if f.Value.Type() == "string" && !mayBeEmpty {
 				refuses("--"+f.Name+" is empty", "--"+f.Name, "")
 			}
 		})

@@ -19,11 +19,12 @@ func accountsEdit() command.Command {
 		noLabels, yes bool
 	)
 	return command.Command{
-		Name:  "edit",
-		Args:  []string{"TENANT/ID"},
-		Short: "change an account's display name or labels, or give a shared account to a user",
+		Name:       "edit",
+		Args:       []string{"TENANT/ID"},
+		MayBeEmpty: "--name",
+		Short:      "change an account's display name or labels, or give a shared account to a user",
 		Flags: func(fs *pflag.FlagSet) {
-			fs.StringVar(&name, "name", "", "display `name` that the account has from now on")
+			fs.StringVar(&name, "name", "", "display `name` that the account has from now on; an empty one removes it")
 			flags.NonEmpty(fs, &user, "user", "give the shared account to the user with this `id`. This cannot be undone")
 			flags.Labels(fs, &labels, "label that the account has from now on, in place of its present ones")
 			fs.BoolVar(&noLabels, "no-labels", false, "remove all labels")
@@ -31,7 +32,7 @@ func accountsEdit() command.Command {
 		},
 		Call: func(ctx context.Context, in *command.Input, c *client.Client) error {
 			var change wire.AccountChange
-			if name != "" {
+			if in.HasFlag["name"] {
 				change.DisplayName = &name
 			}
 			switch {
@@ -41,7 +42,7 @@ func accountsEdit() command.Command {
 				change.Labels = &map[string]string{}
 			case labels != nil:
 				change.Labels = &labels
-			case user == "" && name == "":
+			case user == "" && change.DisplayName == nil:
 				return command.Usagef("nothing would change; give --name, --user, --label or --no-labels")
 			}
 			if user != "" {

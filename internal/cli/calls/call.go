@@ -30,9 +30,10 @@ type apiCall struct {
 func CallCommand() command.Command {
 	var o = apiCall{header: http.Header{}, fields: map[string]json.RawMessage{}}
 	return command.Command{
-		Name:  "call",
-		Args:  []string{"TENANT/ID", "PATH"},
-		Short: "call the API of an account's provider, and print its answer",
+		Name:       "call",
+		Args:       []string{"TENANT/ID", "PATH"},
+		MayBeEmpty: "PATH",
+		Short:      "call the API of an account's provider, and print its answer",
 		Long: `PATH is relative to the base URL of the provider's API, such as /contacts?limit=10. To reach
 another address of the same provider, give a complete URL. grantd adds the account's credential
 to the request. If the answer is a redirect, or its status is 400 or higher, the command prints

@@ -29,8 +29,10 @@ type Command struct {
 	Args  []string // names of the arguments; "[NAME]" may be left out, "[NAME...]" is all that follows, "NAME..." one or more
 	Short string   // one line, for lists
 	Long  string   // more, for the command's own help; may be empty
-	Flags func(*pflag.FlagSet)
-	Run   func(ctx context.Context, in *Input) error
+	// MayBeEmpty names the argument or flag, such as "NAME" or "--name", for which an empty value has a meaning.
+	MayBeEmpty string
+	Flags      func(*pflag.FlagSet)
+	Run        func(ctx context.Context, in *Input) error
 	// Call is in place of Run for a command that asks a node. It has the flags --addr and --key.
 	Call func(ctx context.Context, in *Input, api *client.Client) error
 	Sub  []Command
@@ -150,7 +152,7 @@ func (c Command) run(cmd *cobra.Command, in *Input, args []string) error {
 	in.Path = cmd.CommandPath()
 	in.Args = c.cleanArgs(args)
 	cmd.Flags().Visit(func(f *pflag.Flag) { in.HasFlag[f.Name] = true })
-	if err := cmp.Or(cleanFlags(cmd.Flags()), c.checkArgs(in.Args)); err != nil {
+	if err := cmp.Or(c.cleanFlags(cmd.Flags()), c.checkArgs(in.Args)); err != nil {
 		return err
 	}
 	if c.takesRest() { // Another program's arguments may be in any encoding.

@@ -10,10 +10,10 @@ import (
 )
 
 // cleanFlags cleans the text of each string flag that was given, and refuses an empty one.
-func cleanFlags(fs *pflag.FlagSet) (err error) {
+func (c Command) cleanFlags(fs *pflag.FlagSet) (err error) {
 	fs.Visit(func(f *pflag.Flag) {
 		if f.Value.Type() == "string" {
-			err = cmp.Or(err, cleanFlag(f))
+			err = cmp.Or(err, c.cleanFlag(f))
 		}
 	})
 	return err
@@ -23,9 +23,9 @@ func cleanFlags(fs *pflag.FlagSet) (err error) {
 // --data=~/grantd as it is, so it is expanded here; only paths begin so.
 //
 // The usual cause of an empty value is an unset variable of the shell. Leaving the flag out often
-// means more than was intended: all accounts, every tenant, another key. Only a position may be
+// means more than was intended: all accounts, every tenant, another key. A position may always be
 // empty, because a script that has read nothing has an empty one.
-func cleanFlag(f *pflag.Flag) error {
+func (c Command) cleanFlag(f *pflag.Flag) error {
 	text := clean.Text(f.Value.String())
 	if strings.HasPrefix(text, "~") {
 		path, err := clean.Path(text)
@@ -34,8 +34,8 @@ func cleanFlag(f *pflag.Flag) error {
 		}
 		text = path
 	}
-	isPosition := f.Name == "cursor" || f.Name == "after"
-	if strings.Trim(text, ", ") == "" && !isPosition {
+	mayBeEmpty := f.Name == "cursor" || f.Name == "after" || "--"+f.Name == c.MayBeEmpty
+	if strings.Trim(text, ", ") == "" && !mayBeEmpty {
 		return emptyFlag("--" + f.Name)
 	}
 	return f.Value.Set(text)
@@ -89,12 +89,13 @@ func cleanArg(name, arg string) string {
 // checkArgs checks the arguments against their names.
 func (c Command) checkArgs(args []string) error {
 	for i, name := range c.Args {
+		mayBeEmpty := name == c.MayBeEmpty || c.takesRest()
 		switch {
 		case i < len(args) && name == "TENANT/ID":
 			if err := CheckAccount(args[i]); err != nil {
 				return err
 			}
-		case i < len(args) && args[i] == "" && !c.takesRest(): // An unset variable must not select everything.
+		case i < len(args) && args[i] == "" && !mayBeEmpty: // An unset variable must not select everything.
 			return Usagef("%s is empty", strings.Trim(name, "[.]"))
 		case i >= len(args) && !strings.HasPrefix(name, "["):
 			return Usagef("%s is missing", name)

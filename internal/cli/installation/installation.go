@@ -39,10 +39,11 @@ func Command() command.Command {
 func installationRename() command.Command {
 	var yes bool
 	return command.Command{
-		Name:  "rename",
-		Args:  []string{"NAME"},
-		Short: "name the installation; replacing a name needs a confirmation",
-		Flags: func(fs *pflag.FlagSet) { flags.Yes(fs, &yes) },
+		Name:       "rename",
+		Args:       []string{"NAME"},
+		MayBeEmpty: "NAME",
+		Short:      "name the installation, or remove its name if NAME is empty; replacing a name needs a confirmation",
+		Flags:      func(fs *pflag.FlagSet) { flags.Yes(fs, &yes) },
 		Call: func(ctx context.Context, in *command.Input, api *client.Client) error {
 			old, err := api.Installation(ctx)
 			if err == nil && old.Name != "" && old.Name != in.Arg() {

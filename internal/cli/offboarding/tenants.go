@@ -51,9 +51,10 @@ func tenantsList() command.Command {
 
 func tenantsRename() command.Command {
 	return command.Command{
-		Name:  "rename",
-		Args:  []string{"TENANT", "NAME"},
-		Short: "change the name by which people know a tenant, or remove it if NAME is empty; the id stays",
+		Name:       "rename",
+		Args:       []string{"TENANT", "NAME"},
+		MayBeEmpty: "NAME",
+		Short:      "change the name by which people know a tenant, or remove it if NAME is empty; the id stays",
 		Call: func(ctx context.Context, in *command.Input, c *client.Client) error {
 			_, err := c.PutTenant(ctx, in.Args[0], wire.NewTenant{Name: in.Args[1]})
 			return err
