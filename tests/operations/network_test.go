@@ -98,14 +98,13 @@ func TestStatusBlamesTheProxyForFailedSignIns(t *testing.T) {
 	})
 }
 
-func TestAnUnusableProxyVariableDoesNotStopANode(t *testing.T) {
+func TestANodeLogsTheProxyOfAVariableWithoutItsPassword(t *testing.T) {
 	t.Parallel()
-	g := rig.StartGrantd(t, "HTTPS_PROXY=http://u:hush#@proxy.invalid", "HTTP_PROXY=http://proxy.invalid/path")
+	g := rig.StartGrantd(t, "HTTP_PROXY=http://u:hush-hush@proxy.invalid/path")
 	g.Stopped()
-	g.WroteNowhere("hush#")
-	for _, want := range []string{"HTTPS_PROXY is ignored", "HTTPS direct, HTTP through the proxy http://proxy.invalid:80"} {
-		if log := g.Process().Output(); strings.Count(log, want) != 1 {
-			t.Errorf("want %q once in the log:\n%s", want, log)
-		}
+	g.WroteNowhere("hush-hush")
+	const want = "HTTP through the proxy http://proxy.invalid:80"
+	if log := g.Process().Output(); strings.Count(log, want) != 1 {
+		t.Errorf("want %q once in the log:\n%s", want, log)
 	}
 }

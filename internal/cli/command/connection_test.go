@@ -40,7 +40,7 @@ func TestACommandIgnoresAnUnusableProxyVariableWithAWarning(t *testing.T) {
 			return nil
 		}
 		code := Run(t.Context(), idle, nil, Env{Environ: strings.Fields(environ), Stdout: &out, Stderr: &out, setenv: setenv})
-		warned := strings.Contains(out.String(), "HTTPS_PROXY is ignored")
+		warned := strings.Contains(out.String(), "HTTPS_PROXY is not the URL")
 		if code != 0 || warned != warns || exported["HTTPS_PROXY"] != "" {
 			t.Errorf("%s: status %d, variables %v: %s", environ, code, exported, &out)
 		}

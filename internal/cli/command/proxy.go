@@ -19,12 +19,14 @@ func (e Env) UseProxy(settings config.Outgoing) error {
 // none is overridden or ignored, because the programs that a command starts inherit them.
 func (in *Input) useProxyOfEnviron(warn bool) error {
 	settings, overridden := config.ProxyFromEnviron(in.Environ)
-	warnings := settings.ProxyWarnings()
-	if !overridden && len(warnings) == 0 {
+	problems := settings.VariableProblems()
+	if !overridden && len(problems) == 0 {
 		return nil
 	}
 	if warn {
-		in.Warn(warnings)
+		for _, problem := range problems {
+			in.Warn([]string{problem + ". This command ignores the variable."})
+		}
 	}
 	return in.UseProxy(settings)
 }

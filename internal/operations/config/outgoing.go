@@ -40,12 +40,12 @@ func (o Outgoing) Options() (outgoing.Options, error) {
 	return options, nil
 }
 
-// ProxyWarnings names the variables that would apply, but cannot be used.
-func (o Outgoing) ProxyWarnings() []string {
+// VariableProblems names the variables that would apply, but cannot be used.
+func (o Outgoing) VariableProblems() []string {
 	if !o.Proxy.IsZero() {
 		return nil
 	}
-	return o.Variables.Warnings()
+	return o.Variables.Problems()
 }
 
 // ProxyFromEnviron returns the proxy's settings for commands that read no configuration file. ok is
@@ -65,6 +65,9 @@ func (k *checker) outgoing(o Outgoing) {
 	}
 	if _, err := outgoing.NewProxy(o.Proxy, o.NoProxy, o.Variables); err != nil {
 		k.bad("outgoing.proxy", "%v", err)
+	}
+	for _, problem := range o.VariableProblems() { // A node must not bypass the proxy that somebody meant it to use.
+		k.bad("outgoing.proxy", "is not set, and the variable %s; to connect directly, set outgoing.proxy to off", problem)
 	}
 	if slices.ContainsFunc(o.NoProxy, func(entry string) bool { return strings.Contains(entry, "://") }) {
 		k.bad("outgoing.no_proxy", "has a URL; write only its host, such as sso.example.com")

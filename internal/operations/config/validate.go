@@ -248,7 +248,6 @@ func (c Config) Warnings() []string {
 			w = append(w, "outgoing.allow: "+entry+" allows every address, so a provider's URL can reach services inside your network")
 		}
 	}
-	w = append(w, c.Outgoing.ProxyWarnings()...)
 	return append(w, c.SignIn.Warnings()...)
 }
 

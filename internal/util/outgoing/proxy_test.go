@@ -67,7 +67,7 @@ func TestAWrongSettingIsRefusedWithoutItsPassword(t *testing.T) {
 	}
 }
 
-func TestAVariableWorksAsInGoOrIsIgnoredWithAWarning(t *testing.T) {
+func TestAVariableWorksAsInGoOrIsReported(t *testing.T) {
 	const ignored = "<nil>"
 	for value, want := range map[string]string{
 		"http://u:hush@a:1/path?q#f": "http://u:hush@a:1",
@@ -94,8 +94,8 @@ func TestAVariableWorksAsInGoOrIsIgnoredWithAWarning(t *testing.T) {
 			variable := name + "=" + value
 			p := newProxy(t, "", nil, variable)
 			got := fmt.Sprint(p.Via(&url.URL{Scheme: scheme, Host: "example.com"}))
-			said := fmt.Sprint(p, ReadVariables([]string{variable}).Warnings())
-			warned := strings.Contains(said, name+" is ignored")
+			said := fmt.Sprint(p, ReadVariables([]string{variable}).Problems())
+			warned := strings.Contains(said, name+" is not the URL")
 			if got != want || warned != (want == ignored) || strings.Contains(said, "hush") {
 				t.Errorf("%s leads to %s, want %s: %s", variable, got, want, said)
 			}

@@ -43,20 +43,19 @@ func (v Variables) ForPrograms(noProxy []string) func(*url.URL) (*url.URL, error
 	return config.ProxyFunc()
 }
 
-// Warnings names the variables that are ignored. It does not quote them, because they may hold a password.
-func (v Variables) Warnings() (warnings []string) {
+// Problems names the variables that lead to no proxy. It does not quote them, because they may hold a password.
+func (v Variables) Problems() (problems []string) {
 	check := func(name string, value model.Secret) {
 		if !value.IsZero() && parseVariable(value) == nil {
-			warnings = append(warnings, name+" is ignored, because it "+errProxyURL.Error())
+			problems = append(problems, name+" "+errProxyURL.Error())
 		}
 	}
 	check("HTTPS_PROXY", v.https)
 	check("HTTP_PROXY", v.http)
-	return warnings
+	return problems
 }
 
 // parseVariable returns the proxy that net/http would use, or nil if the value cannot lead to one.
-// A variable is often set for other programs, so no value is an error.
 func parseVariable(value model.Secret) *url.URL {
 	config := httpproxy.Config{HTTPSProxy: value.Reveal()}
 	u, _ := config.ProxyFunc()(&url.URL{Scheme: "https", Host: "example.com"})

@@ -27,7 +27,8 @@ func ReadService(file string, environ []string) *Service {
 	if file == "" {
 		return nil
 	}
-	c, _, err := config.Load(file, environ, envvar.All())
+	// The proxy variables of this process say nothing about the service, so they must not invalidate its configuration.
+	c, _, err := config.Load(file, append([]string{"GRANTD_OUTGOING_PROXY=off"}, environ...), envvar.All())
 	if err != nil {
 		return nil
 	}
