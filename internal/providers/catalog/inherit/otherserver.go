@@ -59,13 +59,21 @@ func (l Layer) dropForeignEndpoints() {
 	}
 
 	// Without this endpoint a grant would outlive its account, so it goes only if it is certainly the entry's.
-	drop("revocation_url", &l.Entry.RevocationURL, leftBehind(l.Entry.RevocationURL))
+	drop("revocation_url", &l.Entry.RevocationURL, leftBehind(l.Entry.RevocationURL) || moved && l.staysAtDefaultSite(l.Entry.RevocationURL))
 
 	// Administrators approve the client where people consent.
 	drop("approval_url", &l.Entry.ApprovalURL, urltext.Authority(l.Entry.AuthorizationURL) != urltext.Authority(l.Below.AuthorizationURL))
 
 	// A failed push fails the consent, and another path on the same host may be another server.
 	drop("pushed_authorization_request_url", &l.Entry.PushedAuthorizationRequestURL, l.Below.Origin == catalog.Builtin)
+}
+
+// staysAtDefaultSite reports whether the default of a variable keeps an endpoint at the entry's site, such as
+// gitlab.com, although people now consent at another site.
+func (l Layer) staysAtDefaultSite(endpoint string) bool {
+	_, missing := placeholder.Fill(urltext.Authority(endpoint), l.Below.URLVariables, "")
+	staysBehind := missing == "" && hosts.FilledSite(l.Entry, endpoint) == hosts.FilledSite(l.Below, l.Below.TokenURL)
+	return staysBehind && hosts.FilledSite(l.Entry, l.Entry.AuthorizationURL) != hosts.FilledSite(l.Below, l.Below.AuthorizationURL)
 }
 
 // runsBelowAPath reports whether the settings put a path before those of a server that customers run. Another

@@ -7,6 +7,8 @@ import (
 	"github.com/grantd/grantd/internal/providers/catalog/catalogtest"
 	"github.com/grantd/grantd/internal/providers/catalog/factrules"
 	"github.com/grantd/grantd/internal/providers/catalog/loader"
+	"github.com/grantd/grantd/internal/providers/catalog/placeholder"
+	"github.com/grantd/grantd/internal/providers/catalog/urltext"
 )
 
 func TestNoEntryAsksItsOwnServerAboutAnotherServersToken(t *testing.T) {
@@ -17,6 +19,42 @@ func TestNoEntryAsksItsOwnServerAboutAnotherServersToken(t *testing.T) {
 		p, _, err := loader.Reapply(entry, catalogtest.Settings("token_url", `"https://own.example/token"`, "authorization_url", `"https://own.example/auth"`))
 		if left := p.UserinfoURL + p.IntrospectionURL + p.PushedAuthorizationRequestURL; err != nil || left != "" || factrules.Of(&p).RequestServesOnlyProfile() {
 			t.Errorf("%s keeps %q or %v: %v", entry.ID, left, p.FactsRequest, err)
+		}
+	}
+}
+
+func TestAnExtendingEntryForAnotherServerInheritsNoEndpointThatGetsTokens(t *testing.T) {
+	c, err := loader.Load()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, entry := range catalogtest.Builtin(t) {
+		if entry.AuthorizationURL == "" {
+			continue
+		}
+		p, _, err := c.Redefine("own", catalogtest.Settings("extends", `"`+entry.ID+`"`, "token_url", `"https://own.example/token"`, "authorization_url", `"https://own.example/auth"`))
+		if _, missing := placeholder.Fill(urltext.Authority(p.RevocationURL), p.URLVariables, ""); missing != "" {
+			p.RevocationURL = "" // The operator has yet to name its host.
+		}
+		if left := p.UserinfoURL + p.IntrospectionURL + p.RevocationURL; err != nil || left != "" {
+			t.Errorf("%s keeps %q (%s): %v", entry.ID, left, entry.TokenURL, err)
+		}
+	}
+}
+
+func TestARevocationEndpointStaysWhereItMayBeRight(t *testing.T) {
+	c, err := loader.Load()
+	if err != nil {
+		t.Fatal(err)
+	}
+	entry, _ := c.Get("gitlab")
+	for name, settings := range map[string][]string{
+		"a relay for tokens":       {"token_url", `"https://relay.example/token"`},
+		"another host of the site": {"token_url", `"https://test.gitlab.com/token"`, "authorization_url", `"https://test.gitlab.com/auth"`},
+		"a host by its variable":   {"url_variables", `{"host": "own.example"}`, "token_url", `"https://own.internal/token"`, "authorization_url", `"https://own.example/auth"`},
+	} {
+		if p, err := loader.Override(entry, catalogtest.Settings(settings...)); err != nil || p.RevocationURL != entry.RevocationURL {
+			t.Errorf("%s: %q: %v", name, p.RevocationURL, err)
 		}
 	}
 }
