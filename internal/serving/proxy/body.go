@@ -26,10 +26,14 @@ var errTooLarge = fmt.Errorf("%w: grantd must read all of it to add this account
 
 // takeBody prepares the body of the caller's request for sending.
 func (f *forward) takeBody(r *http.Request) error {
+	f.guardMethodField(r)
 	if !f.target.scheme.NeedsBody(r.Header) {
 		return f.body.bufferForReplay(r)
 	}
 	whole, err := readWhole(r)
+	if f.body.guard.hasRefused() {
+		return errMethodField
+	}
 	if err != nil {
 		return err
 	}
@@ -63,9 +67,10 @@ func readWhole(r *http.Request) ([]byte, error) {
 
 // body is what is kept of a caller's body.
 type body struct {
-	none     bool          // there is no body
-	buffered []byte        // all of it, read before the request is sent; nil: it was not
-	recorder *bodyRecorder // if the length is not known
+	none     bool              // there is no body
+	buffered []byte            // all of it, read before the request is sent; nil: it was not
+	recorder *bodyRecorder     // if the length is not known
+	guard    *methodFieldGuard // may be nil
 }
 
 // bufferForReplay reads the body if it is known to be short. If its length is not known, it is kept

@@ -286,6 +286,10 @@ func (p *Proxy) Serve(lookup context.Context, w http.ResponseWriter, r *http.Req
 	if err := p.prepare(lookup, r, f); err != nil {
 		return err
 	}
+	if f.target.isEarlierSession(r.Header) {
+		refuseSession(w)
+		return nil
+	}
 	ctx := trace.ContextWithSpan(r.Context(), trace.SpanFromContext(lookup))
 	ctx = p.startWatch(context.WithValue(ctx, forwardKey{}, f), r, f)
 	defer f.watch.stop()
@@ -369,6 +373,7 @@ func rewrite(pr *httputil.ProxyRequest) {
 	cleanRequest(pr.Out.Header)
 	f := forwardOf(pr.In.Context())
 	f.target.nameOrganisation(pr.Out.Header)
+	f.target.unmarkSession(pr.Out.Header)
 	switch {
 	case f.listsOrganisations:
 		pr.Out.Header.Set("Accept-Encoding", "identity")
@@ -388,6 +393,9 @@ func (p *Proxy) answered(res *http.Response) error {
 	f.status = res.StatusCode
 	f.clean(res.Header, res.StatusCode)
 	MarkReplica(res.Header, f.token)
+	if !f.isComposed {
+		f.target.markSession(res.Header)
+	}
 	if res.StatusCode == http.StatusForbidden {
 		p.noteScopes(res.Request.Context(), f, res.Header)
 	}

@@ -45,6 +45,10 @@ func (p *Proxy) exchange(req *http.Request, f *forward) (*http.Response, error) 
 		sent := time.Now()
 		res, err := p.send(req, f)
 		f.latency = time.Since(sent)
+		if err != nil && f.body.guard.hasRefused() {
+			f.isWithheld = true
+			return nil, errMethodField
+		}
 		if err != nil {
 			f.failure = ownFailure(err, f.latency)
 			return nil, err

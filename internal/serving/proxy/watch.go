@@ -161,3 +161,6 @@ func tenureOf(a *model.AccountView) int64 {
 	}
 	return tenure
 }
+
+// isFirstTenure reports whether a result of [tenureOf] is that of the account's creation.
+func isFirstTenure(tenure int64) bool { return tenure%2 == 0 }
