@@ -41,9 +41,8 @@ overrides the entry. It changes no setting itself.
 It never sends a token that has been replaced or may have been used, and it revokes nothing. The
 refresh is a real one, so prefer an account of your own to a customer's.
 
-The exit status is 1 if a request failed, if the provider differs from the entry, or if no check
-is possible with this account, as when it is not active. A result of "not known" does not change
-the exit status.`,
+The exit status is 1 if a request failed, if the provider differs from the entry, or if nothing
+could be compared, as when the account is not active. It is 0 if only some results are "not known".`,
 		Flags: func(fs *pflag.FlagSet) {
 			fs.StringVar(&request.Account, "account", "", "the account to use, as `tenant/id`")
 			fs.StringVar(&request.Path, "path", "", "`path` below the API's base URL that is safe to GET, such as /v1/me (default: the request that the catalogue entry names in its field facts_request)")
@@ -140,6 +139,8 @@ func checkOutcome(check wire.IntegrationCheck) error {
 		return errors.New("the account has changed in the meantime, so nothing was sent")
 	case count[wire.CheckFailed]+count[wire.CheckDiffers] > 0:
 		return fmt.Errorf("the check did not pass (failed requests: %d, differences: %d)", count[wire.CheckFailed], count[wire.CheckDiffers])
+	case count[wire.CheckAgrees] == 0:
+		return errors.New("the check could not compare anything")
 	}
 	return nil
 }

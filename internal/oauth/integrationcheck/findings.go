@@ -130,7 +130,7 @@ func (c comparison) apiFinding(step string, call *outcome[oauth.APIProbe]) findi
 		return f.is(wire.CheckNotKnown, a.Detail, "The entry counts this answer as a success, but its body looks like an error. If it is one, describe such answers with api_errors.")
 	case a.Verdict == verdict.Accepted && c.apiURL == "" && c.entry.APIBaseURL != "":
 		return f.is(wire.CheckAgrees, "facts_request was accepted: "+a.Detail,
-			"api_base_url was not tried, because facts_request has its own URL. To try it, run the check with --path and a path that is safe to GET.")
+			"api_base_url was not tried, because facts_request has its own URL. To try it, give the check a path that is safe to GET.")
 	case a.Verdict == verdict.Accepted:
 		return f.is(wire.CheckAgrees, "accepted: "+a.Detail, "")
 	case a.Verdict == verdict.Refused && step == wire.StepAPICall && accepted(c.apiCallAfter):

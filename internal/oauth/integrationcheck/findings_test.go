@@ -235,7 +235,7 @@ func TestFindingsSayNoMoreThanWasSeen(t *testing.T) {
 	const entry = `"facts_request":{"url":"https://p.example/me","fields":{"name":"name"}}`
 	seen := refreshed(model.Grant{TokenType: "N_A"})
 	seen.apiCall = &outcome[oauth.APIProbe]{answer: oauth.APIProbe{Verdict: verdict.Accepted}}
-	if f := findingOn(t, wire.StepAPICall, entry, consented(), seen); !strings.Contains(f.Note, "api_base_url was not tried") || !strings.Contains(f.Note, "--path") {
+	if f := findingOn(t, wire.StepAPICall, entry, consented(), seen); !strings.Contains(f.Note, "api_base_url was not tried") || !strings.Contains(f.Note, "give the check a path") {
 		t.Errorf("%+v", f)
 	}
 	if f := findingOn(t, wire.StepRefresh, entry, consented(), seen); strings.Contains(f.Observed, "N_A") {

@@ -146,7 +146,7 @@ func (p *plan) describeAPICall() (description, whyNot string) {
 	case p.entry.APIBaseURL == "":
 		return "", "The entry has neither a facts_request for this account nor an api_base_url."
 	}
-	return "", "The entry names no API call for this account. Name a path that is safe to GET, with --path."
+	return "", "The entry names no API call for this account. Give the check a path that is safe to GET."
 }
 
 func (p *plan) whyNoRefresh() string {

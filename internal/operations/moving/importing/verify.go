@@ -136,7 +136,7 @@ func trialOutcome(check wire.IntegrationCheck, steps []string) (outcome, detail 
 	outcome = trialUnknown
 	for _, s := range check.Steps {
 		if s.Name == steps[0] {
-			detail = strings.Replace(s.Description, "--path", "--verify-path", 1)
+			detail = strings.Replace(s.Description, "safe to GET", "safe to GET, with --verify-path", 1)
 		}
 	}
 	for _, f := range check.Findings {
