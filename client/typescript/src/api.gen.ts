@@ -62,7 +62,7 @@ export type Account = {
   scopes: Array<string>
   /** The scopes that grantd asked for. The list is empty if they are not known. */
   requested_scopes: Array<string>
-  /** The scopes that were requested and not granted. */
+  /** The scopes that were requested and not granted. The HTTP API counts a refresh token as a grant of `offline_access`. */
   missing_scopes: Array<string>
   /** The scopes that the provider's API demanded when it refused proxied requests. Some APIs name several scopes of which one is enough. */
   needed_scopes?: Array<string>
@@ -120,7 +120,7 @@ export type Account = {
   api_base_urls?: Array<string>
   /** The base URL of the provider's git repositories. Only the call that gets a single account returns this field. */
   git_url?: string
-  /** What keeps an imported account from working, such as a missing fact that the URL of the provider's API needs. It is a text for people. Only the call that imports an account returns this field. */
+  /** A text for people. After an import, it says what keeps the account from working, such as a missing fact that the URL of the provider's API needs. In a GET of one account, it says that `revocations` could not be read. */
   warning?: string
   /** Present and true if the shard's leader could not be reached, and another node answered from its own copy. The leader may have newer data. */
   replica?: true

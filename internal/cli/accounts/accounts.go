@@ -116,9 +116,10 @@ func accountsShow() command.Command {
 
 func accountsRename() command.Command {
 	return command.Command{
-		Name:  "rename",
-		Args:  []string{"TENANT/ID", "NAME"},
-		Short: "change an account's display name, or remove it if NAME is empty",
+		Name:       "rename",
+		Args:       []string{"TENANT/ID", "NAME"},
+		MayBeEmpty: "NAME",
+		Short:      "change an account's display name, or remove it if NAME is empty",
 		Call: func(ctx context.Context, in *command.Input, c *client.Client) error {
 			_, err := c.Rename(ctx, in.Args[0], in.Args[1])
 			return err
@@ -147,6 +148,9 @@ and the same name always gives the same id.`,
 
 // Print prints one account, field by field.
 func Print(in *command.Input, asJSON bool, a wire.Account) error {
+	if a.Warning != "" {
+		fmt.Fprintf(in.Stderr, "Warning: %s.\n", output.Plain(a.Warning))
+	}
 	rows := [][]string{
 		{"account", a.Name()},
 		{"name", a.DisplayName},

@@ -12,7 +12,6 @@ import (
 	"github.com/grantd/grantd/internal/cli/command"
 	"github.com/grantd/grantd/internal/cli/command/envvar"
 	"github.com/grantd/grantd/internal/cli/command/flags"
-	"github.com/grantd/grantd/internal/cli/command/output"
 	"github.com/grantd/grantd/internal/operations/moving/importing"
 	"github.com/grantd/grantd/internal/util/input/clean"
 	"github.com/grantd/grantd/wire"
@@ -93,9 +92,6 @@ option that accepts it. With --verify, the first accounts are also tried at the 
 				fmt.Fprintln(in.Stderr, notRevived(account))
 			} else if whyKept != "" {
 				fmt.Fprintf(in.Stderr, "The account has kept its own tokens: %s.\n", whyKept)
-			}
-			if a.Warning != "" {
-				fmt.Fprintf(in.Stderr, "Warning: %s.\n", output.Plain(a.Warning))
 			}
 			return accounts.Print(in, o.asJSON, a)
 		},

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/listing"
 	"github.com/grantd/grantd/internal/providers/catalog/inputs"
@@ -137,7 +138,7 @@ func (a *api) getAccount(req *request) error {
 	if in, ok := a.Registry.Integrations.Integration(account.Integration); ok {
 		shown.APIBaseURLs, shown.GitURL = proxy.Bases(in, &account.Account), proxy.GitBase(in, &account.Account)
 	}
-	shown.Revocations = req.revocationsOf(&account)
+	shown.Revocations, shown.Warning = req.revocationsOf(&account)
 	shown.Use = req.useOf(ref)
 	return req.json(http.StatusOK, shown)
 }
@@ -454,7 +455,7 @@ func recordOf(a model.AccountView) wire.Account {
 		ID: a.ID, Tenant: a.Tenant, DisplayName: a.DisplayName, User: a.User, Labels: a.Labels, Type: string(a.Kind),
 		Integration: a.Integration, Provider: a.Provider,
 		State: string(a.State), Reason: a.Reason, Scopes: listOf(a.Scopes.Granted),
-		RequestedScopes: listOf(a.Scopes.Requested), MissingScopes: listOf(a.Scopes.Missing()), NeededScopes: a.Scopes.Needed, Restored: string(a.RestoredStatus()),
+		RequestedScopes: listOf(a.Scopes.Requested), MissingScopes: listOf(connect.WithheldScopes(&a)), NeededScopes: a.Scopes.Needed, Restored: string(a.RestoredStatus()),
 		Variables: textsOf(a.Variables), Facts: textsOf(a.Facts),
 		Generation: a.Credential.Generation, Failures: a.Schedule.Failures,
 		ExpiresAt: wire.At(a.Credential.ExpiresAt), NextRefreshAt: wire.At(a.RefreshesAt()), LastRefreshAt: wire.At(a.Credential.LastRefreshAt),

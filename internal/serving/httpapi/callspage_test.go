@@ -228,7 +228,7 @@ func (p *callsPage) writeFields(s *openapi3.Schema, source []byte) {
 			ignored = append(ignored, "`"+name+"`")
 			continue
 		}
-		if name == "what" { // its description is a long list of values
+		if name == "what" && strings.Contains(meaning, "refreshed") { // the history's long list of values
 			meaning = "What happened; see [History](../reference/http-api.md#history)."
 		} else if field.Ref != "" && !field.Value.Type.Includes("string") {
 			meaning, _, _ = strings.Cut(meaning, ". ") // the object's own section has the rest

@@ -14,23 +14,28 @@ import (
 // revocationStateTimeout bounds how long an answer waits for the state of revocations, which it can do without.
 const revocationStateTimeout = time.Second
 
-// revocationsOf returns what has become of the grants that an account has given up; nil: there is nothing to show.
-func (req *request) revocationsOf(account *model.AccountView) *wire.AccountRevocations {
-	// The history needs the same permission. A replica answers only if the leader cannot be reached.
-	if !req.key.Can(wire.PermAccountsRead) || account.Replica || !mayHaveGivenUpGrants(account) {
-		return nil
+const revocationsUnknown = "the state of the account's revocations could not be read, so a grant may still be valid; ask again"
+
+// revocationsOf returns what has become of the grants that an account has given up. If it returns neither that nor a
+// warning, there is nothing to show.
+func (req *request) revocationsOf(account *model.AccountView) (_ *wire.AccountRevocations, warning string) {
+	if !req.key.Can(wire.PermAccountsRead) || !mayHaveGivenUpGrants(account) { // The history needs the same permission.
+		return nil, ""
+	}
+	if account.Replica { // A replica answers only if the leader cannot be reached.
+		return nil, revocationsUnknown
 	}
 	ctx, cancel := context.WithTimeout(&req.ctx, revocationStateTimeout)
 	defer cancel()
 	all, err := req.a.Revocations.OfAccount(ctx, account.Ref)
 	if err != nil {
-		return nil
+		return nil, revocationsUnknown
 	}
 	if !req.key.Everywhere() {
-		return scopedRevocations(all)
+		return scopedRevocations(all), ""
 	}
 	if all.Last == nil && len(all.Earlier)+len(all.Others) == 0 {
-		return nil
+		return nil, ""
 	}
 	shown := &wire.AccountRevocations{OtherGrants: all.Others}
 	if all.Last != nil {
@@ -39,7 +44,7 @@ func (req *request) revocationsOf(account *model.AccountView) *wire.AccountRevoc
 	for _, earlier := range all.Earlier {
 		shown.Earlier = append(shown.Earlier, revocationtext.GrantOf(earlier))
 	}
-	return shown
+	return shown, ""
 }
 
 // mayHaveGivenUpGrants spares most accounts a second request to their leader.

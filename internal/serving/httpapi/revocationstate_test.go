@@ -51,8 +51,12 @@ func TestAnAccountIsShownWithoutItsLeadersAnswer(t *testing.T) {
 	w.Records[model.Ref{Tenant: "acme", ID: "gh"}].State = model.StateDisconnected
 	w.Revocations.Account.Last = new(failingRevocation())
 	w.Revocations.Hangs = true
-	if rec := w.Call("GET", apitest.AcmeGitHub, apitest.AdminKey, ""); rec.Code != 200 || strings.Contains(rec.Body.String(), "revocations") {
+	if rec := w.Call("GET", apitest.AcmeGitHub, apitest.AdminKey, ""); rec.Code != 200 || strings.Contains(rec.Body.String(), `"revocations"`) || body(t, rec)["warning"] == nil {
 		t.Errorf("%d %s", rec.Code, rec.Body)
+	}
+	w.Revocations.Hangs = false
+	if shown := body(t, w.Call("GET", apitest.AcmeGitHub, apitest.AdminKey, "")); shown["revocations"] == nil || shown["warning"] != nil {
+		t.Errorf("with the leader's answer: %v", shown)
 	}
 }
 
