@@ -63,7 +63,7 @@ func (s *System) peekNarrow(ref model.Ref, asked model.Narrowing, now time.Time)
 		return nil
 	}
 	rec := s.of(ref).peek(ref)
-	if rec == nil {
+	if rec == nil || s.isUserClosing(rec.Tenant, rec.User) {
 		return nil
 	}
 	return published.Token(asked, rec, s.integration(rec.Integration))
@@ -103,6 +103,8 @@ func (a *account) askNarrow(w waiter, r model.NarrowRequest) {
 func (a *account) answerNarrow(w waiter) bool {
 	token, err := a.narrow.Find(w.narrow, w.minTTL)
 	switch {
+	case a.sys.isUserClosing(a.ref.Tenant, a.rec.User):
+		w.fail(errUserClosing)
 	case err != nil:
 		w.fail(err)
 	case token != nil:

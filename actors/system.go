@@ -43,8 +43,9 @@ type Config struct {
 	Journal      Journal
 	// CheckOpen refuses a tenant, or a user of it, that is being deleted. It does not block. nil: none is.
 	CheckOpen func(tenant, user string) error
-	// IsClosing reports the same, for each read of a token; nil: none is.
-	IsClosing func(tenant string) bool
+	// IsClosing and IsUserClosing report the same, for each read of a token; nil: none is.
+	IsClosing     func(tenant string) bool
+	IsUserClosing func(tenant, user string) bool
 	// IsDisconnecting reports whether such a deletion has yet to disconnect some accounts. It does not block. nil: none has.
 	IsDisconnecting func(tenant, user string) bool
 	// WantsRefreshEvents reports whether a webhook wants an event for each refresh of an
@@ -120,6 +121,7 @@ type System struct {
 	copyLastRanAt      func() time.Time
 	quiet              func() bool
 	isClosing          func(tenant string) bool
+	isUserClosing      func(tenant, user string) bool
 	clock              Clock
 	shards             []*shard
 	pacer              pace.Pacer
@@ -214,7 +216,7 @@ func New(c Config) (*System, error) {
 	}
 	s := &System{
 		node: c.Node, boot: c.Boot, started: time.Now(), copyLastRanAt: c.CopyLastRanAt, quiet: c.Quiet, isClosing: c.IsClosing, shardOf: c.ShardOf, sealer: c.Sealer, provider: c.Provider,
-		integrations: c.Integrations, checkOpen: c.CheckOpen, wantsRefreshEvents: c.WantsRefreshEvents, tokenID: c.TokenID, journal: newHeldAnswers(c.Journal), now: c.Now, policy: c.Policy.WithDefaults(), log: c.Logger, tracer: c.Tracer, hook: c.Failpoint,
+		integrations: c.Integrations, checkOpen: c.CheckOpen, isUserClosing: c.IsUserClosing, wantsRefreshEvents: c.WantsRefreshEvents, tokenID: c.TokenID, journal: newHeldAnswers(c.Journal), now: c.Now, policy: c.Policy.WithDefaults(), log: c.Logger, tracer: c.Tracer, hook: c.Failpoint,
 		describe: c.Describe, profiles: c.Profiles, organisations: c.Organisations, noteExchange: c.NoteExchange,
 		recordAccountless: c.RecordAccountless, isDisconnecting: c.IsDisconnecting,
 	}
@@ -226,6 +228,9 @@ func New(c Config) (*System, error) {
 	}
 	if s.quiet == nil {
 		s.quiet = func() bool { return false }
+	}
+	if s.isUserClosing == nil {
+		s.isUserClosing = func(_, _ string) bool { return false }
 	}
 	if s.isClosing == nil {
 		s.isClosing = func(string) bool { return false }

@@ -176,6 +176,9 @@ func (s *System) withTokenValidUntil(err error, rec *model.Account, minTTL time.
 
 // openToken opens the record's token for a caller.
 func (s *System) openToken(ctx context.Context, rec *model.Account) (model.Token, error) {
+	if s.isUserClosing(rec.Tenant, rec.User) {
+		return model.Token{}, errUserClosing
+	}
 	secret, err := s.sealer.Open(ctx, rec.AccessLabel(), rec.Credential.AccessToken)
 	if err != nil {
 		return model.Token{}, s.explainSealed(rec, err)
@@ -215,3 +218,6 @@ func (s *System) explainSealed(rec *model.Account, err error) error {
 	}
 	return err
 }
+
+// errUserClosing refuses the tokens of a user's account that the user's deletion has yet to disconnect.
+var errUserClosing = &model.Unavailable{Err: model.ErrDisconnected, Reason: "the user is being deleted"}

@@ -44,6 +44,27 @@ func (st *Store) rememberDeletion(tenant string, value []byte, rev uint64) error
 	return nil
 }
 
+// IsUserClosing is [Store.IsClosing] for the deletion of a user.
+func (st *Store) IsUserClosing(tenant, user string) bool {
+	if user == "" || st.closingUserCount.Load() == 0 {
+		return false
+	}
+	_, ok := st.closingUsers.Load(tenant + "/" + user)
+	return ok
+}
+
+// rememberUserDeletion need not read the record, because a deletion that is done has another key.
+func (st *Store) rememberUserDeletion(name string, _ []byte, rev uint64) error {
+	if rev == 0 {
+		if _, wasKnown := st.closingUsers.LoadAndDelete(name); wasKnown {
+			st.closingUserCount.Add(-1)
+		}
+	} else if _, wasKnown := st.closingUsers.LoadOrStore(name, nil); !wasKnown {
+		st.closingUserCount.Add(1)
+	}
+	return nil
+}
+
 // Admits reports whether the tenant and the user of a key or a session still exist. Sessions are not stored, so
 // no deletion can remove them: they are revoked here, because they are older than the deletion of their tenant or user.
 func (st *Store) Admits(k *access.Key) bool {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -20,6 +21,9 @@ type Store struct {
 	cache   *registry.Cache
 	signing *signing.Store
 	closing atomic.Pointer[map[string]struct{}] // tenants that are being deleted; nil: none
+	// closingUsers has "tenant/user" for each user who is being deleted. Their count spares most token reads a search.
+	closingUsers     sync.Map
+	closingUserCount atomic.Int64
 
 	// indexes find the few jobs that need work among the many that are done, by the prefix of their keys.
 	indexes         map[string]*index.Index
@@ -38,7 +42,7 @@ func New(cache *registry.Cache, keys *signing.Store) *Store {
 
 // Kinds returns the records that the store keeps in memory.
 func (st *Store) Kinds() []registry.Kind {
-	return []registry.Kind{{Prefix: prefixDeletion, Apply: st.rememberDeletion}}
+	return []registry.Kind{{Prefix: prefixDeletion, Apply: st.rememberDeletion}, {Prefix: prefixUserDeletion, Apply: st.rememberUserDeletion}}
 }
 
 // maxSuperseded is how many mass revocations are remembered although a later one has the same

@@ -9,6 +9,7 @@ import (
 
 	"github.com/grantd/grantd/bench/strict"
 	"github.com/grantd/grantd/client"
+	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/node/nodetest"
 	"github.com/grantd/grantd/wire"
@@ -100,5 +101,45 @@ func TestDeletedUserLeavesNothing(t *testing.T) {
 		if _, err := api.DeleteUserOnce(ctx, nodetest.Tenant, ann); client.CodeOf(err) != wire.CodeConflict {
 			t.Errorf("the same request after that: %v", err)
 		}
+	})
+}
+
+// TestADeletedUsersTokensAreRefusedAtOnce, although the deletion reaches the accounts one by one.
+func TestADeletedUsersTokensAreRefusedAtOnce(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.Start(t, nodetest.Options{Alone: true, Shards: 2, Provider: strict.Options{AccessTTL: 24 * time.Hour}})
+		c.PutConnectable(`"narrow_by": ["scope"]`)
+		ctx, api := t.Context(), c.Admin
+		accounts := []string{"a", "b", "c", "d", "e", "f", "g", "h"}
+		for _, id := range accounts {
+			link := wire.NewLink{Tenant: nodetest.Tenant, Account: id, User: "ann", Integration: nodetest.Integration, Scopes: []string{"api", "profile"}}
+			c.Invite(link).Agree().Want("n1", connect.OutcomeDone)
+		}
+		c.Connect("bob", "bobs")
+		narrowing := wire.Narrowing{Scopes: []string{"api"}}
+		_, err := api.NarrowToken(ctx, "acme/h", narrowing, 0)
+		c.Must(err)
+
+		d, err := api.DeleteUser(ctx, nodetest.Tenant, "ann")
+		c.Must(err)
+		if _, err := api.NarrowToken(ctx, "acme/h", narrowing, 0); client.CodeOf(err) != wire.CodeDisconnected {
+			t.Errorf("a narrow token: %v", err)
+		}
+		for _, id := range slices.Backward(accounts) {
+			if _, err := api.Token(ctx, "acme/"+id, 0); client.CodeOf(err) != wire.CodeDisconnected {
+				t.Errorf("the token of %s: %v", id, err)
+			}
+		}
+		_, err = api.Token(ctx, "acme/bobs", 0)
+		c.Must(err)
+
+		for begin := time.Now(); d.Stage != wire.StageDone && time.Since(begin) < time.Hour; time.Sleep(10 * time.Second) {
+			d, err = api.UserDeletion(ctx, nodetest.Tenant, "ann")
+			c.Must(err)
+		}
+		c.Connect("ann", "new")
+		_, err = api.Token(ctx, "acme/new", 0)
+		c.Must(err)
 	})
 }
