@@ -116,5 +116,5 @@ func CheckVariables(variables map[string]string) error {
 // HasControl reports whether s has C0 control characters or DEL, which no header can
 // carry.
 func HasControl(s string) bool {
-	return strings.ContainsFunc(s, func(r rune) bool { return r < 0x20 || r == 0x7f })
+	return slices.ContainsFunc([]byte(s), func(c byte) bool { return c < 0x20 || c == 0x7f })
 }

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"hash"
+	"unsafe"
 )
 
 // Subject is a person as an authorization server names them: the issuer and the user id
@@ -84,15 +85,10 @@ func (r Ref) HashOf(token Secret) []byte {
 
 // writeParts writes texts so that different lists never give the same bytes.
 func writeParts(h hash.Hash, parts ...string) {
-	const lengthSize = 8
-	size := 0
+	length := make([]byte, 8)
 	for _, part := range parts {
-		size += lengthSize + len(part)
+		binary.BigEndian.PutUint64(length, uint64(len(part)))
+		h.Write(length)
+		h.Write(unsafe.Slice(unsafe.StringData(part), len(part))) // Write only reads it, so a long token needs no copy.
 	}
-	all := make([]byte, 0, size)
-	for _, part := range parts {
-		all = binary.BigEndian.AppendUint64(all, uint64(len(part)))
-		all = append(all, part...)
-	}
-	h.Write(all)
 }

@@ -36,7 +36,7 @@ func TestTokensLoseWhatCameWithThem(t *testing.T) {
 		"\ufeffrt-1": "rt-1", "rt-1\u200b": "rt-1", "\u00a0rt-1\u2060": "rt-1", "rt-1\u00ad": "rt-1", "rt-1\ufe0f": "rt-1",
 		"1//0a.b-c_d~e+f/g==": "1//0a.b-c_d~e+f/g==", "Authorization: Bearer rt-1": "rt-1", "authorization:\tbearer rt-1": "rt-1", "\u2800rt-1": "rt-1",
 		"null": "!missing value", `"undefined"`: "!missing value", "Bearer None": "!missing value", "********": "!asterisks", "nullable": "nullable", "***a": "***a",
-		"Bearer": "Bearer", `a"b`: `a"b`, "": "", " ": "",
+		"Bearer": "Bearer", "Bearers": "Bearers", "Bearers rt-1": "!a blank", "rt-\x7f": "!character 4", `a"b`: `a"b`, "": "", " ": "",
 		"rt\u200b-1": "!U+200B (a zero-width space) as character 3", "rt\n-1": "!a line break as character 3", "rt 1": "!a blank",
 		"rt\u00ad1": "!a soft hyphen", "rt-а": "!'а' (U+0430)", "rt\x00": "!a zero byte", "rt\u2011x": "!(U+2011)",
 	}.check(t, clean.Token)

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
 var (
@@ -49,7 +50,7 @@ func Token(s string) (string, error) {
 	if strings.HasPrefix(s, "{") && strings.HasSuffix(s, "}") {
 		return "", errors.New("is an object in JSON; send only the token that is in it")
 	}
-	if strings.ContainsAny(s, `&?#,;|%\`) && tokenField.MatchString(s) {
+	if containsAny(s, `&?#,;|%\`) && tokenField.MatchString(s) {
 		return "", errSeveral
 	}
 	if yours.MatchString(s) {
@@ -60,7 +61,20 @@ func Token(s string) (string, error) {
 			s = path
 		}
 	}
-	return without(s, "no token can have it, so copy the token again", func(r rune) bool { return r <= ' ' || r >= 0x7f })
+	for _, c := range []byte(s) { // Decoding the characters of a long token would take several times as long.
+		if isOutsideToken(rune(c)) {
+			return without(s, "no token can have it, so copy the token again", isOutsideToken)
+		}
+	}
+	return s, nil
+}
+
+func isOutsideToken(r rune) bool { return r <= ' ' || r >= 0x7f }
+
+// containsAny is like [strings.ContainsAny]. For a few characters in a long text it is ten times as fast, because
+// the search for one character uses vector instructions.
+func containsAny(s, chars string) bool {
+	return strings.ContainsFunc(chars, func(r rune) bool { return strings.ContainsRune(s, r) })
 }
 
 // unescaped removes what is left at the ends of a token that was cut out of the text of a
@@ -119,17 +133,14 @@ func APIKey(s string) string {
 func bare(s string, cut func(string) string) (string, error) {
 	for was := ""; s != was; {
 		was, s = s, Text(s)
-		if strings.ContainsAny(s, ":=") { // most tokens have neither, and are long to search
+		if containsAny(s, ":=") { // most tokens have neither, and are long to search
 			if value := assigned.FindStringSubmatch(s); value != nil {
 				if s = strings.TrimRight(value[1], ",;"); hasFurtherField(s) {
 					return "", errSeveral
 				}
 			}
 		}
-		s = cut(unquoted(s))
-		if at := strings.IndexFunc(s, isBlank); at > 0 && (strings.EqualFold(s[:at], "Bearer") || strings.EqualFold(s[:at], "Authorization:")) {
-			s = s[at:]
-		}
+		s = cutWord(cutWord(cut(unquoted(s)), "Authorization:"), "Bearer")
 	}
 	switch {
 	case missing[s]:
@@ -140,6 +151,18 @@ func bare(s string, cut func(string) string) (string, error) {
 		return "", errPlaceholder
 	}
 	return s, nil
+}
+
+// cutWord removes a word, in any case, from the beginning of s if a blank follows it.
+func cutWord(s, word string) string {
+	if len(s) <= len(word) || !strings.EqualFold(s[:len(word)], word) {
+		return s
+	}
+	rest := s[len(word):]
+	if next, _ := utf8.DecodeRuneInString(rest); !isBlank(next) {
+		return s
+	}
+	return rest
 }
 
 // hasFurtherField reports whether more than one value follows a name. One pair of quotes encloses one value.
