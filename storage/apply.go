@@ -169,6 +169,9 @@ func (ap *applier) check(c Check, puts []Put) (holds bool, err error) {
 		keepFields(puts, c.Key, old)
 		return nil
 	})
+	if rev == 0 && isAccount(c.Key) {
+		ap.seen = append(ap.seen, move{key: c.Key}) // A new account has no summary, and need not be looked up again.
+	}
 	return rev == c.Revision, err
 }
 

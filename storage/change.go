@@ -78,7 +78,7 @@ func encode(c model.Change, patch bool) ([]byte, error) {
 		return nil, err
 	}
 	c.After.HistoryNext = firstLine(&c) + uint64(len(c.Lines))
-	m := make(message, 0, changeRoom+len(c.After.Credential.AccessToken)+len(c.After.Credential.RefreshToken))
+	m := make(message, 0, changeRoom+eventRoom*len(c.Events)+len(c.After.Credential.AccessToken)+len(c.After.Credential.RefreshToken))
 	var room [keyRoom]byte
 	key := appendAccountKey(room[:0], c.Ref)
 	m.check(key, c.Expect)
@@ -97,8 +97,11 @@ func encode(c model.Change, patch bool) ([]byte, error) {
 	return m, checkLength(len(m))
 }
 
-// changeRoom is about how many bytes the change of a refresh takes besides its tokens.
-const changeRoom = 448
+// About how many bytes a change takes besides its tokens: that of a refresh, and what comes with each event.
+const (
+	changeRoom = 448
+	eventRoom  = 384
+)
 
 // addSchedule moves the account's entry in the schedule with the record.
 func addSchedule(m *message, c *model.Change) {
