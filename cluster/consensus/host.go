@@ -114,6 +114,9 @@ func (h *Host) openAll(s Start) error {
 
 // Group returns a group, or nil if it is not open on this node.
 func (h *Host) Group(id uint16) *Group {
+	if int(id) < len(h.shards) {
+		return h.shards[id].Load()
+	}
 	h.mu.RLock()
 	defer h.mu.RUnlock()
 	return h.groups[id]

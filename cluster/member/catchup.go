@@ -1,11 +1,13 @@
 package member
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
 
 	"github.com/grantd/grantd/cluster/consensus"
+	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -33,7 +35,9 @@ func (m *Member) CatchUp(ctx context.Context) error {
 	index, known := uint64(0), false
 	for {
 		if !known {
-			index, known = m.committed(ctx)
+			var err error
+			index, _, err = m.commitIndex.Do(ctx, struct{}{})
+			known = err == nil
 		}
 		if g := m.host.Group(consensus.MetaGroup); known && g != nil {
 			if applied, _ := g.Progress(); applied >= index {
@@ -55,28 +59,23 @@ func (m *Member) RegistryCatchesUp() bool {
 }
 
 // committed returns the index up to which the meta group has committed. Its leader
-// answers, after it has proved that it leads.
-func (m *Member) committed(ctx context.Context) (index uint64, ok bool) {
+// answers, after it has proved that it leads. That takes a round of raft, which concurrent callers share.
+func (m *Member) committed(ctx context.Context, _ []struct{}) (index uint64, err error) {
+	var groups []rpc.GroupStatus
 	leader, _ := m.MetaLeader()
 	switch leader {
 	case "":
-		return 0, false
 	case m.name:
-		for _, g := range m.placement.Load().Report(ctx, []uint16{consensus.MetaGroup}) {
-			return g.Applied, g.Leader == m.name && g.Applied > 0
-		}
-		return 0, false
-	}
-	groups, err := m.peers.Status(ctx, leader, consensus.MetaGroup)
-	if err != nil {
-		return 0, false
+		groups, err = status{m.placement.Load(), m.host}.Status(ctx, []uint16{consensus.MetaGroup})
+	default:
+		groups, err = m.peers.Status(ctx, leader, consensus.MetaGroup)
 	}
 	for _, g := range groups {
 		if g.Group == consensus.MetaGroup && g.Leader == leader && g.Applied > 0 {
-			return g.Applied, true
+			return g.Applied, nil
 		}
 	}
-	return 0, false
+	return 0, cmp.Or(err, model.ErrNotLeader)
 }
 
 // followLag checks until the member closes whether its copy of the registry is current, and notes when it last was.

@@ -24,6 +24,7 @@ import (
 	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/feature"
+	"github.com/grantd/grantd/internal/util/coalesce"
 	"github.com/grantd/grantd/storage"
 )
 
@@ -48,6 +49,8 @@ type Member struct {
 	cluster ClusterConfig
 	port    *link.Port
 	greeter *greeter
+	// commitIndex calls [Member.committed].
+	commitIndex *coalesce.Batcher[struct{}, uint64]
 	// copiedFrom is the address that the data had before this start, if it was another one.
 	copiedFrom string
 	homeSaved  bool // see saveHome
@@ -101,6 +104,7 @@ func New(c Config) *Member {
 	m.gate = feature.Gate{Nodes: m.levels, Rules: c.Rules}
 	if c.Cluster != nil {
 		m.cluster = *c.Cluster
+		m.commitIndex = coalesce.New(m.committed)
 		m.clock = fitness.NewClock(m.cluster.WallClock)
 		m.fitness = m.newMonitor()
 		m.trust = newCopyTrust(cmp.Or(m.cluster.TrustCopy, defaultTrustCopy), m.cluster.WallClock)

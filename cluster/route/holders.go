@@ -7,6 +7,7 @@ import (
 
 	"github.com/grantd/grantd/cluster/rpc"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/util/coalesce"
 )
 
 // countAtOnce bounds how many shards are asked at the same time.
@@ -42,15 +43,9 @@ func (r *Router) holdersByNode(ctx context.Context, q model.GrantQuery) (held rp
 	defer cancel()
 	var mu sync.Mutex
 	var wg sync.WaitGroup
-	for _, shards := range led {
+	for node, shards := range led {
 		wg.Go(func() {
-			s := search{r: r, shard: shards[0]}
-			one, err := try(ctx, &s, &request[rpc.Held]{
-				idempotent: true,
-				do: func(ctx context.Context, node string) (rpc.Held, error) {
-					return rpc.CountHolders(ctx, r.at(node), shards, q)
-				},
-			}, s.next())
+			one, err := r.holdersAt(ctx, node, rpc.HoldersQuery{Shards: shards, Grant: q})
 			if err != nil {
 				return
 			}
@@ -64,6 +59,47 @@ func (r *Router) holdersByNode(ctx context.Context, q model.GrantQuery) (held rp
 	}
 	wg.Wait()
 	return held
+}
+
+// holdersAt asks the node that seems to lead a query's shards. Queries that only read the index of grants share their
+// requests, because a bulk import has hundreds of them under way. The others may wait for a write, a key or a provider.
+func (r *Router) holdersAt(ctx context.Context, node string, q rpc.HoldersQuery) (rpc.Held, error) {
+	readsOnlyIndex := !q.Grant.Resume && len(q.Grant.TokenHashes) == 0 && q.Grant.Candidates.Integration == ""
+	if readsOnlyIndex {
+		answers, index, err := r.holdersBatcherOf(node).Do(ctx, q)
+		if err != nil {
+			return rpc.Held{}, err
+		}
+		if index < len(answers) {
+			return answers[index], nil
+		}
+	}
+	answers, err := r.askHolders(ctx, []rpc.HoldersQuery{q})
+	if err != nil {
+		return rpc.Held{}, err
+	}
+	return answers[0], nil
+}
+
+type holdersBatcher = coalesce.Batcher[rpc.HoldersQuery, []rpc.Held]
+
+func (r *Router) holdersBatcherOf(node string) *holdersBatcher {
+	b, ok := r.holdersBatchers.Load(node)
+	if !ok {
+		b, _ = r.holdersBatchers.LoadOrStore(node, coalesce.New(r.askHolders))
+	}
+	return b.(*holdersBatcher)
+}
+
+// askHolders asks the leader of the first query's first shard once; see [rpc.CountHolders].
+func (r *Router) askHolders(ctx context.Context, queries []rpc.HoldersQuery) ([]rpc.Held, error) {
+	s := search{r: r, shard: queries[0].Shards[0]}
+	return try(ctx, &s, &request[[]rpc.Held]{
+		idempotent: true,
+		do: func(ctx context.Context, node string) ([]rpc.Held, error) {
+			return rpc.CountHolders(ctx, r.at(node), queries...)
+		},
+	}, s.next())
 }
 
 // shardsBut returns all shards except some.

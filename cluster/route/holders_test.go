@@ -3,8 +3,10 @@ package route_test
 import (
 	"context"
 	"errors"
+	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
@@ -32,6 +34,52 @@ func TestOwnerIsAskedOnceForAllOfItsShards(t *testing.T) {
 			t.Errorf("%d requests: %v", r.Counters().Forwarded.Load(), err)
 		}
 	})
+}
+
+// askDuringARequest asks for a grant with holders and for one without, five times each, while a first request is
+// under way. The read of a shard with the number failing fails.
+func askDuringARequest(t *testing.T, r *rig, failing int64) {
+	release := make(chan struct{})
+	var reads atomic.Int64
+	r.n2.holders = []int{1, 2, 4, 8}
+	r.n2.act = func(context.Context, string) error {
+		<-release
+		if reads.Add(1) == failing {
+			return model.ErrNotLeader
+		}
+		return nil
+	}
+	var callers sync.WaitGroup
+	for i := range 11 {
+		q, want := holding(100), 15
+		if i%2 == 0 {
+			q.ID, want = []byte("another"), 0
+		}
+		callers.Go(func() {
+			if n, err := r.Holders(t.Context(), q); n != want || err != nil {
+				t.Errorf("with a failure of read %d, query %d counts %d, want %d: %v", failing, i, n, want, err)
+			}
+		})
+		synctest.Wait()
+	}
+	close(release)
+	callers.Wait()
+}
+
+func TestConcurrentQueriesShareARequest(t *testing.T) {
+	inRig(t, func(t *testing.T, r *rig) {
+		askDuringARequest(t, r, 0)
+		if n := r.Counters().Forwarded.Load(); n != 2 {
+			t.Errorf("%d requests, want 2", n)
+		}
+	})
+}
+
+// A failure cuts the answers short, as a node of version 1.4.0 does after the first.
+func TestQueriesThatARequestLeftUnansweredAreAskedAgain(t *testing.T) {
+	for failing := range int64(11 * 4) {
+		inRig(t, func(t *testing.T, r *rig) { askDuringARequest(t, r, failing+1) })
+	}
 }
 
 // The shard is moving, or the leader has a version that counts one shard at a time.

@@ -39,7 +39,7 @@ type node struct {
 	// missing: its replica does not know the account.
 	missing bool
 	list    []model.AccountView
-	holders []int // of a grant, by shard
+	holders []int // of the grant with the id "grant", by shard
 	users   []int // of an integration, by shard
 	down    error // set: it cannot be reached
 
@@ -164,8 +164,8 @@ func (n *node) NoteHandout(ctx context.Context, _ model.Ref, _ model.Handout) er
 func (n *node) Offer(ctx context.Context, _ model.Ref, _ []byte) (bool, error) {
 	return true, n.do(ctx, "offer")
 }
-func (n *node) HoldersInShard(ctx context.Context, shard int, _ model.GrantQuery) (int, error) {
-	if err := n.do(ctx, "holders"); err != nil || shard >= len(n.holders) {
+func (n *node) HoldersInShard(ctx context.Context, shard int, q model.GrantQuery) (int, error) {
+	if err := n.do(ctx, "holders"); err != nil || shard >= len(n.holders) || string(q.ID) != "grant" {
 		return 0, err
 	}
 	return n.holders[shard], nil

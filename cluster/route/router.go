@@ -4,6 +4,7 @@ import (
 	"context"
 	"runtime"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -67,6 +68,8 @@ type Router struct {
 	asking   atomic.Int64             // requests that wait for a leader, or for its answer
 	// tokenCallers counts the calls of Token that are under way.
 	tokenCallers atomic.Int64
+	// holdersBatchers has a *holdersBatcher for the name of each node that was asked.
+	holdersBatchers sync.Map
 }
 
 // Counters count since the start of the process. They may be read at any time.

@@ -10,7 +10,13 @@ import (
 )
 
 // Each import of a refresh token asks the leaders of all shards for the holders of its grant. So one
-// request can ask a node for all shards that it leads.
+// request can ask a node for all shards that it leads, and for the grants of many imports.
+
+// HoldersQuery asks for the holders of a grant in one or more shards.
+type HoldersQuery struct {
+	Shards []int
+	Grant  model.GrantQuery
+}
 
 // Held is how many accounts of some shards hold a grant.
 type Held struct {
@@ -18,23 +24,41 @@ type Held struct {
 	Shards []int // that were counted
 }
 
-// holdersAtOnce is a LeaderAPI that counts several shards in one call: another node.
+// holdersAtOnce is a LeaderAPI that answers several queries in one call: another node.
 type holdersAtOnce interface {
-	holders(ctx context.Context, shards []int, q model.GrantQuery) (Held, error)
+	holders(ctx context.Context, queries []HoldersQuery) ([]Held, error)
 }
 
-// CountHolders counts the holders of a grant in those of some shards that o can count. It fails if o cannot
-// count the first.
-func CountHolders(ctx context.Context, o LeaderAPI, shards []int, q model.GrantQuery) (held Held, err error) {
+// CountHolders answers one or more queries in their order, each for those of its shards that o can count. A query
+// fails if o cannot count its first shard. The answers end before that query, and CountHolders returns the error if
+// there is none. A node of version 1.4.0 answers only the first query.
+func CountHolders(ctx context.Context, o LeaderAPI, queries ...HoldersQuery) ([]Held, error) {
 	if n, ok := o.(holdersAtOnce); ok {
-		return n.holders(ctx, shards, q)
+		return n.holders(ctx, queries)
 	}
-	for i, shard := range shards {
-		switch n, err := o.HoldersInShard(ctx, shard, q); {
+	answers := make([]Held, 0, len(queries))
+	for _, q := range queries {
+		held, err := countInShards(ctx, o, q)
+		if err != nil && len(answers) == 0 {
+			return nil, err
+		}
+		if err != nil {
+			break
+		}
+		answers = append(answers, held)
+	}
+	return answers, nil
+}
+
+func countInShards(ctx context.Context, o LeaderAPI, q HoldersQuery) (Held, error) {
+	held := Held{Shards: make([]int, 0, len(q.Shards))}
+	for i, shard := range q.Shards {
+		switch n, err := o.HoldersInShard(ctx, shard, q.Grant); {
 		case err == nil:
-			held.Count, held.Shards = held.Count+n, append(held.Shards, shard)
+			held.Count += n
+			held.Shards = append(held.Shards, shard)
 		case i == 0:
-			return held, err
+			return Held{}, err
 		}
 	}
 	return held, nil
@@ -42,23 +66,58 @@ func CountHolders(ctx context.Context, o LeaderAPI, shards []int, q model.GrantQ
 
 // HoldersInShard implements LeaderAPI.
 func (n otherNode) HoldersInShard(ctx context.Context, shard int, q model.GrantQuery) (int, error) {
-	held, err := n.holders(ctx, []int{shard}, q)
-	return held.Count, err
+	answers, err := n.holders(ctx, []HoldersQuery{{Shards: []int{shard}, Grant: q}})
+	if err != nil {
+		return 0, err
+	}
+	return answers[0].Count, nil
 }
 
-func (n otherNode) holders(ctx context.Context, shards []int, q model.GrantQuery) (Held, error) {
+func (n otherNode) holders(ctx context.Context, queries []HoldersQuery) ([]Held, error) {
+	m := toHoldersRequest(queries[0])
+	for _, q := range queries[1:] {
+		m.FurtherRequests = append(m.FurtherRequests, toHoldersRequest(q))
+	}
+	return ask(ctx, n, &rpcpb.Request{Kind: &rpcpb.Request_Holders{Holders: m}}, (*rpcpb.Response).GetHolders, func(first *rpcpb.Holders) []Held {
+		all := append([]*rpcpb.Holders{first}, first.GetFurtherAnswers()...)
+		answers := make([]Held, min(len(all), len(queries)))
+		for i := range answers {
+			shards := append(queries[i].Shards[:1:1], convertAll[int](all[i].GetFurtherShards())...)
+			answers[i] = Held{Count: int(all[i].GetCount()), Shards: shards}
+		}
+		return answers
+	})
+}
+
+func answerHolders(ctx context.Context, o LeaderAPI, m *rpcpb.HoldersRequest) (*rpcpb.Response, error) {
+	queries := append(make([]HoldersQuery, 0, 1+len(m.GetFurtherRequests())), fromHoldersRequest(m))
+	for _, further := range m.GetFurtherRequests() {
+		queries = append(queries, fromHoldersRequest(further))
+	}
+	answers, err := CountHolders(ctx, o, queries...)
+	if err != nil {
+		return nil, err
+	}
+	all := make([]*rpcpb.Holders, len(answers))
+	for i, held := range answers {
+		all[i] = &rpcpb.Holders{Count: toCount(held.Count), FurtherShards: convertAll[uint32](held.Shards[1:])}
+	}
+	all[0].FurtherAnswers = all[1:]
+	return &rpcpb.Response{Kind: &rpcpb.Response_Holders{Holders: all[0]}}, nil
+}
+
+func toHoldersRequest(query HoldersQuery) *rpcpb.HoldersRequest {
+	shards, q := query.Shards, query.Grant
 	m := &rpcpb.HoldersRequest{
 		Shard: uint32(shards[0]), FurtherShards: convertAll[uint32](shards[1:]), GrantId: q.ID, But: toRef(q.But), AtMost: toCount(q.AtMost),
 		Resume: q.Resume, WithReplaced: q.WithReplaced, TokenHashes: q.TokenHashes, ConsentedSince: toTime(q.ConsentedSince),
 		OrGrantId: q.OrID,
 	}
 	putCandidates(m, q.Candidates)
-	return ask(ctx, n, &rpcpb.Request{Kind: &rpcpb.Request_Holders{Holders: m}}, (*rpcpb.Response).GetHolders, func(m *rpcpb.Holders) Held {
-		return Held{int(m.GetCount()), append(shards[:1:1], convertAll[int](m.GetFurtherShards())...)}
-	})
+	return m
 }
 
-func answerHolders(ctx context.Context, o LeaderAPI, m *rpcpb.HoldersRequest) (*rpcpb.Response, error) {
+func fromHoldersRequest(m *rpcpb.HoldersRequest) HoldersQuery {
 	q := model.GrantQuery{
 		ID: m.GetGrantId(), OrID: m.GetOrGrantId(), But: fromRef(m.GetBut()), AtMost: int(min(m.GetAtMost(), math.MaxInt32)),
 		Resume: m.GetResume(), WithReplaced: m.GetWithReplaced(), TokenHashes: m.GetTokenHashes(), ConsentedSince: fromTime(m.GetConsentedSince()),
@@ -67,12 +126,7 @@ func answerHolders(ctx context.Context, o LeaderAPI, m *rpcpb.HoldersRequest) (*
 		q.ID = nil
 		q.Candidates = c
 	}
-	held, err := CountHolders(ctx, o, append([]int{int(m.GetShard())}, convertAll[int](m.GetFurtherShards())...), q)
-	if err != nil {
-		return nil, err
-	}
-	answer := &rpcpb.Holders{Count: toCount(held.Count), FurtherShards: convertAll[uint32](held.Shards[1:])}
-	return &rpcpb.Response{Kind: &rpcpb.Response_Holders{Holders: answer}}, nil
+	return HoldersQuery{Shards: append([]int{int(m.GetShard())}, convertAll[int](m.GetFurtherShards())...), Grant: q}
 }
 
 // [model.Candidates] travel as a grant id that consists of one of these prefixes and the integration's id. That is longer

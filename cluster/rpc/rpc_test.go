@@ -54,6 +54,7 @@ func calls() []call {
 	tok := model.Token{Kind: model.KindOAuth2, Secret: model.NewSecret(canary), Username: "u", TokenType: "Bearer", ExpiresAt: noon, Scopes: []string{"a"}, Generation: 7}
 	copied := tok
 	copied.Replica = true
+	another := model.GrantQuery{ID: []byte("another"), But: crm, AtMost: 1}
 	holding := model.GrantQuery{ID: []byte("grant"), OrID: []byte("token"), But: crm, AtMost: 5, TokenHashes: [][]byte{[]byte("hash")}}
 	status := model.RequestQuery{Ref: crm, Attempt: "at", Boot: "boot", Generation: 6}
 	told := []model.Event{
@@ -122,8 +123,11 @@ func calls() []call {
 			return p.At("n2").HoldersInShard(ctx, 3, holding)
 		}, []any{3, holding}, 2},
 		{"holders in several shards", func(ctx context.Context, p *rpc.Peers) (any, error) {
-			return rpc.CountHolders(ctx, p.At("n2"), []int{3, 5, 6}, holding)
-		}, []any{3, holding, 5, holding, 6, holding}, rpc.Held{Count: 6, Shards: []int{3, 5, 6}}},
+			return rpc.CountHolders(ctx, p.At("n2"), rpc.HoldersQuery{Shards: []int{3, 5, 6}, Grant: holding})
+		}, []any{3, holding, 5, holding, 6, holding}, []rpc.Held{{Count: 6, Shards: []int{3, 5, 6}}}},
+		{"holders of several grants", func(ctx context.Context, p *rpc.Peers) (any, error) {
+			return rpc.CountHolders(ctx, p.At("n2"), rpc.HoldersQuery{Shards: []int{3}, Grant: holding}, rpc.HoldersQuery{Shards: []int{5, 6}, Grant: another})
+		}, []any{3, holding, 5, another, 6, another}, []rpc.Held{{Count: 2, Shards: []int{3}}, {Count: 4, Shards: []int{5, 6}}}},
 		{"users", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").Users(ctx, 3, "github") }, []any{3, "github"}, 3},
 		{"account", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").Account(ctx, crm) }, []any{crm}, sample()},
 		{"history", func(ctx context.Context, p *rpc.Peers) (any, error) { return p.At("n2").History(ctx, crm, 8, 20) }, []any{crm, uint64(8), 20},

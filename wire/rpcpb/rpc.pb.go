@@ -5972,8 +5972,10 @@ type HoldersRequest struct {
 	// consented_since limits the count to holders whose person has consented since then. Version 1.4.0 ignores it.
 	ConsentedSince *timestamppb.Timestamp `protobuf:"bytes,11,opt,name=consented_since,json=consentedSince,proto3" json:"consented_since,omitempty"`
 	OrGrantId      []byte                 `protobuf:"bytes,12,opt,name=or_grant_id,json=orGrantId,proto3" json:"or_grant_id,omitempty"` // its holders are counted too. Version 1.4.0 ignores it.
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// further_requests are independent of this one, and have no further requests themselves. Version 1.4.0 ignores them.
+	FurtherRequests []*HoldersRequest `protobuf:"bytes,13,rep,name=further_requests,json=furtherRequests,proto3" json:"further_requests,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *HoldersRequest) Reset() {
@@ -6090,12 +6092,21 @@ func (x *HoldersRequest) GetOrGrantId() []byte {
 	return nil
 }
 
+func (x *HoldersRequest) GetFurtherRequests() []*HoldersRequest {
+	if x != nil {
+		return x.FurtherRequests
+	}
+	return nil
+}
+
 type Holders struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Count         uint32                 `protobuf:"varint,1,opt,name=count,proto3" json:"count,omitempty"`
 	FurtherShards []uint32               `protobuf:"varint,2,rep,packed,name=further_shards,json=furtherShards,proto3" json:"further_shards,omitempty"` // those that are included in the count
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	// further_answers answer the further requests in their order, up to the first one that has failed.
+	FurtherAnswers []*Holders `protobuf:"bytes,3,rep,name=further_answers,json=furtherAnswers,proto3" json:"further_answers,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Holders) Reset() {
@@ -6138,6 +6149,13 @@ func (x *Holders) GetCount() uint32 {
 func (x *Holders) GetFurtherShards() []uint32 {
 	if x != nil {
 		return x.FurtherShards
+	}
+	return nil
+}
+
+func (x *Holders) GetFurtherAnswers() []*Holders {
+	if x != nil {
+		return x.FurtherAnswers
 	}
 	return nil
 }
@@ -9541,7 +9559,7 @@ const file_rpc_proto_rawDesc = "" +
 	"\vLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\x0f\n" +
-	"\r_display_name\"\xad\x03\n" +
+	"\r_display_name\"\xf7\x03\n" +
 	"\x0eHoldersRequest\x12\x14\n" +
 	"\x05shard\x18\x01 \x01(\rR\x05shard\x12\x19\n" +
 	"\bgrant_id\x18\x02 \x01(\fR\agrantId\x12$\n" +
@@ -9555,10 +9573,12 @@ const file_rpc_proto_rawDesc = "" +
 	"\x0fwithout_lookups\x18\n" +
 	" \x01(\bR\x0ewithoutLookups\x12C\n" +
 	"\x0fconsented_since\x18\v \x01(\v2\x1a.google.protobuf.TimestampR\x0econsentedSince\x12\x1e\n" +
-	"\vor_grant_id\x18\f \x01(\fR\torGrantId\"F\n" +
+	"\vor_grant_id\x18\f \x01(\fR\torGrantId\x12H\n" +
+	"\x10further_requests\x18\r \x03(\v2\x1d.grantd.rpc.v1.HoldersRequestR\x0ffurtherRequests\"\x87\x01\n" +
 	"\aHolders\x12\x14\n" +
 	"\x05count\x18\x01 \x01(\rR\x05count\x12%\n" +
-	"\x0efurther_shards\x18\x02 \x03(\rR\rfurtherShards\"F\n" +
+	"\x0efurther_shards\x18\x02 \x03(\rR\rfurtherShards\x12?\n" +
+	"\x0ffurther_answers\x18\x03 \x03(\v2\x16.grantd.rpc.v1.HoldersR\x0efurtherAnswers\"F\n" +
 	"\fUsersRequest\x12\x14\n" +
 	"\x05shard\x18\x01 \x01(\rR\x05shard\x12 \n" +
 	"\vintegration\x18\x02 \x01(\tR\vintegration\"\x1d\n" +
@@ -10099,39 +10119,41 @@ var file_rpc_proto_depIdxs = []int32{
 	116, // 183: grantd.rpc.v1.EditRequest.labels:type_name -> grantd.rpc.v1.EditRequest.LabelsEntry
 	13,  // 184: grantd.rpc.v1.HoldersRequest.but:type_name -> grantd.rpc.v1.Ref
 	118, // 185: grantd.rpc.v1.HoldersRequest.consented_since:type_name -> google.protobuf.Timestamp
-	13,  // 186: grantd.rpc.v1.HandoutRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 187: grantd.rpc.v1.LinkEndRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 188: grantd.rpc.v1.ScopeRefusalRequest.ref:type_name -> grantd.rpc.v1.Ref
-	13,  // 189: grantd.rpc.v1.CallsRequest.ref:type_name -> grantd.rpc.v1.Ref
-	58,  // 190: grantd.rpc.v1.CallsRequest.calls:type_name -> grantd.rpc.v1.Calls
-	59,  // 191: grantd.rpc.v1.Calls.failures:type_name -> grantd.rpc.v1.CallFailure
-	118, // 192: grantd.rpc.v1.Calls.failing_since:type_name -> google.protobuf.Timestamp
-	118, // 193: grantd.rpc.v1.Calls.since:type_name -> google.protobuf.Timestamp
-	118, // 194: grantd.rpc.v1.Calls.succeeded_at:type_name -> google.protobuf.Timestamp
-	118, // 195: grantd.rpc.v1.CallFailure.first_at:type_name -> google.protobuf.Timestamp
-	118, // 196: grantd.rpc.v1.CallFailure.last_at:type_name -> google.protobuf.Timestamp
-	118, // 197: grantd.rpc.v1.CallFailure.ended_at:type_name -> google.protobuf.Timestamp
-	118, // 198: grantd.rpc.v1.Unusable.since:type_name -> google.protobuf.Timestamp
-	62,  // 199: grantd.rpc.v1.TellRequest.put:type_name -> grantd.rpc.v1.PutRequest
-	64,  // 200: grantd.rpc.v1.TellRequest.events:type_name -> grantd.rpc.v1.Event
-	13,  // 201: grantd.rpc.v1.Event.ref:type_name -> grantd.rpc.v1.Ref
-	118, // 202: grantd.rpc.v1.Event.at:type_name -> google.protobuf.Timestamp
-	117, // 203: grantd.rpc.v1.Event.labels:type_name -> grantd.rpc.v1.Event.LabelsEntry
-	67,  // 204: grantd.rpc.v1.Outbox.events:type_name -> grantd.rpc.v1.StoredEvent
-	64,  // 205: grantd.rpc.v1.StoredEvent.event:type_name -> grantd.rpc.v1.Event
-	2,   // 206: grantd.rpc.v1.ForwardedRequest.request:type_name -> grantd.rpc.v1.Request
-	89,  // 207: grantd.rpc.v1.Status.groups:type_name -> grantd.rpc.v1.GroupStatus
-	90,  // 208: grantd.rpc.v1.GroupStatus.end:type_name -> grantd.rpc.v1.LogEnd
-	10,  // 209: grantd.rpc.v1.SnapshotPart.error:type_name -> grantd.rpc.v1.Error
-	2,   // 210: grantd.rpc.v1.Actors.Exchange:input_type -> grantd.rpc.v1.Request
-	91,  // 211: grantd.rpc.v1.Actors.Snapshot:input_type -> grantd.rpc.v1.SnapshotRequest
-	3,   // 212: grantd.rpc.v1.Actors.Exchange:output_type -> grantd.rpc.v1.Response
-	92,  // 213: grantd.rpc.v1.Actors.Snapshot:output_type -> grantd.rpc.v1.SnapshotPart
-	212, // [212:214] is the sub-list for method output_type
-	210, // [210:212] is the sub-list for method input_type
-	210, // [210:210] is the sub-list for extension type_name
-	210, // [210:210] is the sub-list for extension extendee
-	0,   // [0:210] is the sub-list for field type_name
+	50,  // 186: grantd.rpc.v1.HoldersRequest.further_requests:type_name -> grantd.rpc.v1.HoldersRequest
+	51,  // 187: grantd.rpc.v1.Holders.further_answers:type_name -> grantd.rpc.v1.Holders
+	13,  // 188: grantd.rpc.v1.HandoutRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 189: grantd.rpc.v1.LinkEndRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 190: grantd.rpc.v1.ScopeRefusalRequest.ref:type_name -> grantd.rpc.v1.Ref
+	13,  // 191: grantd.rpc.v1.CallsRequest.ref:type_name -> grantd.rpc.v1.Ref
+	58,  // 192: grantd.rpc.v1.CallsRequest.calls:type_name -> grantd.rpc.v1.Calls
+	59,  // 193: grantd.rpc.v1.Calls.failures:type_name -> grantd.rpc.v1.CallFailure
+	118, // 194: grantd.rpc.v1.Calls.failing_since:type_name -> google.protobuf.Timestamp
+	118, // 195: grantd.rpc.v1.Calls.since:type_name -> google.protobuf.Timestamp
+	118, // 196: grantd.rpc.v1.Calls.succeeded_at:type_name -> google.protobuf.Timestamp
+	118, // 197: grantd.rpc.v1.CallFailure.first_at:type_name -> google.protobuf.Timestamp
+	118, // 198: grantd.rpc.v1.CallFailure.last_at:type_name -> google.protobuf.Timestamp
+	118, // 199: grantd.rpc.v1.CallFailure.ended_at:type_name -> google.protobuf.Timestamp
+	118, // 200: grantd.rpc.v1.Unusable.since:type_name -> google.protobuf.Timestamp
+	62,  // 201: grantd.rpc.v1.TellRequest.put:type_name -> grantd.rpc.v1.PutRequest
+	64,  // 202: grantd.rpc.v1.TellRequest.events:type_name -> grantd.rpc.v1.Event
+	13,  // 203: grantd.rpc.v1.Event.ref:type_name -> grantd.rpc.v1.Ref
+	118, // 204: grantd.rpc.v1.Event.at:type_name -> google.protobuf.Timestamp
+	117, // 205: grantd.rpc.v1.Event.labels:type_name -> grantd.rpc.v1.Event.LabelsEntry
+	67,  // 206: grantd.rpc.v1.Outbox.events:type_name -> grantd.rpc.v1.StoredEvent
+	64,  // 207: grantd.rpc.v1.StoredEvent.event:type_name -> grantd.rpc.v1.Event
+	2,   // 208: grantd.rpc.v1.ForwardedRequest.request:type_name -> grantd.rpc.v1.Request
+	89,  // 209: grantd.rpc.v1.Status.groups:type_name -> grantd.rpc.v1.GroupStatus
+	90,  // 210: grantd.rpc.v1.GroupStatus.end:type_name -> grantd.rpc.v1.LogEnd
+	10,  // 211: grantd.rpc.v1.SnapshotPart.error:type_name -> grantd.rpc.v1.Error
+	2,   // 212: grantd.rpc.v1.Actors.Exchange:input_type -> grantd.rpc.v1.Request
+	91,  // 213: grantd.rpc.v1.Actors.Snapshot:input_type -> grantd.rpc.v1.SnapshotRequest
+	3,   // 214: grantd.rpc.v1.Actors.Exchange:output_type -> grantd.rpc.v1.Response
+	92,  // 215: grantd.rpc.v1.Actors.Snapshot:output_type -> grantd.rpc.v1.SnapshotPart
+	214, // [214:216] is the sub-list for method output_type
+	212, // [212:214] is the sub-list for method input_type
+	212, // [212:212] is the sub-list for extension type_name
+	212, // [212:212] is the sub-list for extension extendee
+	0,   // [0:212] is the sub-list for field type_name
 }
 
 func init() { file_rpc_proto_init() }
