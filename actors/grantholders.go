@@ -50,12 +50,7 @@ func (s *System) HoldersInShard(ctx context.Context, shard int, q model.GrantQue
 			return 0, err
 		}
 	}
-	if len(q.TokenHashes) > 0 {
-		q.Allow = func(a *model.Account) (bool, error) { return s.hasOneOfTokens(ctx, a, q) }
-	}
-	if !q.ConsentedSince.IsZero() {
-		q.Allow = func(a *model.Account) (bool, error) { return a.HasConsentSince(q.ConsentedSince), nil }
-	}
+	q.Allow = s.holderFilter(ctx, q)
 	n, err := sh.store.Holders(q)
 	if ref, ok := s.importing.by(q.ID); ok && err == nil && n < q.AtMost && ref != q.But && s.shardOf(ref) == shard {
 		n++
@@ -66,6 +61,19 @@ func (s *System) HoldersInShard(ctx context.Context, shard int, q model.GrantQue
 	q.ID, q.AtMost = q.OrID, q.AtMost-n
 	more, err := sh.store.Holders(q)
 	return n + more, err
+}
+
+// holderFilter returns the function that limits a query to some holders, or nil if all of them count.
+func (s *System) holderFilter(ctx context.Context, q model.GrantQuery) func(*model.Account) (bool, error) {
+	switch {
+	case !q.ConsentedSince.IsZero():
+		since := q.ConsentedSince
+		return func(a *model.Account) (bool, error) { return a.HasConsentSince(since), nil }
+	case len(q.TokenHashes) > 0:
+		query := q // Only this copy moves to the heap: an import asks all shards, and has no filter.
+		return func(a *model.Account) (bool, error) { return s.hasOneOfTokens(ctx, a, query) }
+	}
+	return q.Allow
 }
 
 // hasOneOfTokens reports whether an account has a token that the query names. A token that never opens is of no use

@@ -32,7 +32,12 @@ func (s *System) Import(ctx context.Context, what model.Import) (a model.Account
 // a token without an expiry that must be exchanged. The trial of a consent is different: it makes the lookups of
 // [System.Import], and returns the refusal that this would.
 func (s *System) ImportNewer(ctx context.Context, what model.Import, trial bool) (model.Imported, error) {
-	tokenID, end, err := s.reserve(ctx, &what)
+	var tokenID []byte
+	var end func()
+	lines, err := s.of(what.Ref).lineGate.passAfter(func() (err error) {
+		tokenID, end, err = s.reserve(ctx, &what)
+		return err
+	})
 	if err != nil {
 		return model.Imported{}, err
 	}
@@ -41,7 +46,7 @@ func (s *System) ImportNewer(ctx context.Context, what model.Import, trial bool)
 		s.prepareComparison(ctx, &what)
 		return s.runImport(ctx, imports.Import{What: what, TokenID: tokenID}, true)
 	}
-	return s.runImport(ctx, imports.Import{What: what, TokenID: tokenID, Others: &s.firstRefreshes}, trial)
+	return s.runImport(ctx, imports.Import{What: what, TokenID: tokenID, Others: &s.firstRefreshes, Together: lines}, trial)
 }
 
 func (s *System) runImport(ctx context.Context, im imports.Import, trial bool) (model.Imported, error) {
@@ -109,7 +114,7 @@ func (a *account) prepareImport(im *imports.Import) error {
 		return &model.Unavailable{Err: model.ErrInvalid, Reason: fmt.Sprintf("integration %q does not exist; create it first", what.Integration)}
 	}
 	im.Past, im.Exists = a.past(a.draft()), a.exists
-	im.Integration = in
+	im.Integration, im.RoundSize = in, im.Together
 	if profiles := a.sys.profiles; profiles != nil {
 		im.SealProfile = func(rec *model.Account, p model.Profile) error { return profiles.Seal(a.sys.commitContext(), rec, p) }
 	}

@@ -18,11 +18,12 @@ import (
 // exchangeNonExpiring exchanges the account's token if it has no expiry, and stores the new
 // tokens. If the provider does not exchange it, ok is false and the account keeps its
 // token.
-func (s *System) exchangeNonExpiring(ctx context.Context, a model.Account) (after model.Account, ok bool) {
-	in, known := s.integrations.Integration(a.Integration)
-	if !known || in.Pause.On() || !exchangeable(&a, in) {
-		return a, false
+func (s *System) exchangeNonExpiring(ctx context.Context, rec model.Account) (after model.Account, ok bool) {
+	in, known := s.integrations.Integration(rec.Integration)
+	if !known || in.Pause.On() || !exchangeable(&rec, in) {
+		return rec, false
 	}
+	a := rec // Only this copy moves to the heap, so the other imports allocate no record here.
 	old, err := s.sealer.Open(ctx, a.AccessLabel(), a.Credential.AccessToken)
 	if err != nil {
 		return a, false

@@ -35,14 +35,17 @@ func (a *account) load() error {
 	rec, rev, err := a.shard.store.Load(a.ref)
 	switch {
 	case errors.Is(err, model.ErrNotFound):
-		a.exists, a.rec, a.rev, a.loaded = false, &model.Account{Ref: a.ref}, 0, true
+		if a.exists { // Otherwise the record is empty already.
+			a.rec = &model.Account{Ref: a.ref}
+		}
+		a.exists, a.rev, a.loaded = false, 0, true
 		a.refusedGeneration = 0
 		return nil
 	case err != nil:
 		a.loaded = false
 		return err
 	}
-	a.exists, a.rec, a.rev, a.loaded = true, &rec, rev, true
+	a.exists, a.rec, a.rev, a.loaded = true, new(rec), rev, true
 	if c := rec.Claim; c != nil && c.Attempt != a.claimAttempt {
 		a.claimAttempt, a.request = c.Attempt, schedule.Request{Deadline: a.deadlineOf(c)}
 		if sys := a.sys; c.Node == sys.node && c.Boot != sys.boot {

@@ -8,6 +8,7 @@ import (
 	"github.com/grantd/grantd/actors/narrow"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/util/panics"
+	"github.com/grantd/grantd/internal/util/workers"
 )
 
 // shardActor is the parent of one shard's account actors. All messages to them pass through
@@ -105,12 +106,24 @@ func (s *shardActor) spawn(ctx actor.Context, ref model.Ref) *child {
 	s.makeRoom(ctx)
 	a := newAccount(s.shard, ref, s.term)
 	stop := actor.NewOneForOneStrategy(0, 0, func(any) actor.Directive { return actor.StopDirective })
-	props := actor.PropsFromProducer(func() actor.Actor { return a }, actor.WithSupervisor(stop), actor.WithDispatcher(&s.shard.sys.workers))
+	props := actor.PropsFromProducer(func() actor.Actor { return a }, actor.WithSupervisor(stop), actor.WithDispatcher(dispatcher{&s.shard.sys.workers}))
 	c := &child{pid: ctx.Spawn(props), account: a}
 	s.children[ref], s.byPID[c.pid.Id] = c, ref
 	s.shard.sys.counters.Actors.Add(1)
 	return c
 }
+
+// dispatcher runs the mailboxes of account actors on reused goroutines.
+type dispatcher struct{ pool *workers.Pool }
+
+// throughput is how many messages an actor handles before others run: the actor library's default.
+const throughput = 300
+
+// Schedule implements actor.Dispatcher.
+func (d dispatcher) Schedule(fn func()) { d.pool.Go(fn) }
+
+// Throughput implements actor.Dispatcher.
+func (d dispatcher) Throughput() int { return throughput }
 
 // evictionSampleSize is how many children makeRoom looks at.
 const evictionSampleSize = 8

@@ -27,6 +27,7 @@ import (
 	"github.com/grantd/grantd/internal/util/time/instant"
 	"github.com/grantd/grantd/internal/util/time/pace"
 	"github.com/grantd/grantd/internal/util/time/retry"
+	"github.com/grantd/grantd/internal/util/workers"
 )
 
 // Config is what a System needs. All fields are required except WantsRefreshEvents, TokenID, Describe,
@@ -176,7 +177,7 @@ type System struct {
 	cancel  context.CancelFunc
 	commits atomic.Pointer[sharedContext]
 	calls   sync.WaitGroup // calls to providers and to integrations
-	workers workerPool     // run the account actors and the calls
+	workers workers.Pool   // run the account actors and the calls
 }
 
 // shard is one shard's part of the system.
@@ -204,6 +205,8 @@ type shard struct {
 	term     atomic.Uint64
 	ledSince atomic.Pointer[time.Time] // when this node last began to lead; nil: never
 	proof    leadershipProver
+
+	lineGate lineGate
 }
 
 // leads reports whether the shard is led here, as far as this node knows.
@@ -412,7 +415,7 @@ func (s *System) Stop(ctx context.Context) {
 		_ = s.actors.Root.StopFuture(sh.actor).Wait()
 	}
 	s.actors.Shutdown()
-	s.workers.close()
+	s.workers.Close()
 }
 
 // Counters returns the live counters.
@@ -453,7 +456,7 @@ func (s *System) commitContext() context.Context {
 // call runs fn outside the actors; Stop waits for it.
 func (s *System) call(fn func()) {
 	s.calls.Add(1)
-	s.workers.do(func() {
+	s.workers.Go(func() {
 		defer s.calls.Done()
 		fn()
 	})

@@ -53,6 +53,8 @@ type Import struct {
 	Exchanged model.Secret
 	// Others is set for a line of a bulk import, whose first refresh waits for its turn among them.
 	Others *schedule.FirstRefreshes
+	// Together is how many lines of bulk imports have reached the shard with this one, and may share its write's round.
+	Together int
 	// SealProfile puts a profile into a record's description; nil: accounts keep none.
 	SealProfile func(*model.Account, model.Profile) error
 	// Holder is the holder in the account's profile; see [Import.NeedsHolder].

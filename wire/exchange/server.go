@@ -17,6 +17,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/grantd/grantd/internal/util/panics"
+	"github.com/grantd/grantd/internal/util/workers"
 	"github.com/grantd/grantd/wire/deadline"
 	"github.com/grantd/grantd/wire/rpcpb"
 )
@@ -60,7 +61,8 @@ type Server struct {
 	sessions int
 	empty    chan struct{} // closed when the server is closed and no session is left
 
-	work sync.WaitGroup // readers and handlers
+	work     sync.WaitGroup // readers and snapshots
+	handlers workers.Pool
 }
 
 // prefaceTimeout bounds the time until a connection begins HTTP/2. Close may have to
@@ -115,6 +117,7 @@ func (s *Server) Close(ctx context.Context) {
 	}
 	s.hangUp(ctx)
 	s.work.Wait()
+	s.handlers.Close()
 }
 
 // flushTime is how long the last answers may take to be sent.
@@ -345,7 +348,7 @@ func (x *session) begin(req *rpcpb.Request) {
 	x.mu.Lock()
 	x.calls[id] = ctx.End
 	x.mu.Unlock()
-	s.work.Go(func() {
+	s.handlers.Go(func() {
 		defer x.finished(id)
 		defer ctx.End()
 		m := s.handle(ctx, req)

@@ -24,6 +24,7 @@ import (
 	"github.com/grantd/grantd/internal/oauth"
 	"github.com/grantd/grantd/internal/util/input/clean"
 	"github.com/grantd/grantd/internal/util/panics"
+	"github.com/grantd/grantd/internal/util/workers"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -60,12 +61,12 @@ func (a *api) importAccounts(req *request) error {
 	ctx, cancel := context.WithCancel(req.r.Context())
 	defer cancel()
 	m := &manyImports{
-		req: req, trial: trial, room: semaphore.NewWeighted(importRoom), lines: make(chan *importLine, linesAtOnce), last: make(map[string]*importLine),
+		req: req, trial: trial, room: semaphore.NewWeighted(importRoom), lines: make(chan *importLine, linesAtOnce), last: make(map[lineKey]*importLine),
 		body: bufio.NewReaderSize(&slowBody{ReadCloser: importBody{req.r.Body, ctx.Err}, c: c}, 64<<10),
 	}
 	m.work.Go(func() { m.read(ctx) })
 	if err = m.write(&slowAnswer{ResponseWriter: req, c: c}); err == nil {
-		m.work.Wait()
+		m.work.Close()
 		return nil
 	}
 	cancel()
@@ -73,7 +74,7 @@ func (a *api) importAccounts(req *request) error {
 	for l := range m.lines {
 		m.end(l)
 	}
-	m.work.Wait()
+	m.work.Close()
 	panic(http.ErrAbortHandler) // the caller has gone
 }
 
@@ -109,11 +110,17 @@ type manyImports struct {
 	body  *bufio.Reader
 	room  *semaphore.Weighted
 	lines chan *importLine // in the order of the body
-	work  sync.WaitGroup
+	work  workers.Pool
 
 	mu sync.Mutex
 	// last has the last line under way for each account and refresh token.
-	last map[string]*importLine
+	last map[lineKey]*importLine
+}
+
+// lineKey is an account or a refresh token, whose lines are imported one after the other.
+type lineKey struct {
+	account      model.Ref
+	refreshToken string
 }
 
 // importLine is one line on its way from the body to the answer.
@@ -121,7 +128,7 @@ type importLine struct {
 	result wire.ImportResult // complete when done is closed
 	done   chan struct{}
 	size   int64
-	keys   []string // in manyImports.last
+	keys   []lineKey // in manyImports.last
 }
 
 // read starts the import of each line, until the body ends or ctx is done.
@@ -162,14 +169,18 @@ func (m *manyImports) read(ctx context.Context) {
 // errLongLine is a line that was read and dropped.
 var errLongLine = &problem{kind: kindTooLarge, detail: "The line is larger than 1 MiB (1048576 bytes), the most that is accepted."}
 
-// nextLine reads a line. After any error but errLongLine, there is no other one.
+// nextLine reads a line, which is valid until the next read. After any error but errLongLine, there is no other one.
 func nextLine(r *bufio.Reader) (line []byte, err error) {
 	long := false
 	for {
 		part, err := r.ReadSlice('\n')
-		if long = long || len(line)+len(part) > maxBody; long {
+		long = long || len(line)+len(part) > maxBody
+		switch {
+		case long:
 			line = nil
-		} else {
+		case err == nil && line == nil:
+			line = part
+		default:
 			line = append(line, part...)
 		}
 		switch {
@@ -196,9 +207,9 @@ func (m *manyImports) start(ctx context.Context, l *importLine, text []byte) {
 		close(l.done)
 		return
 	}
-	l.keys = []string{"account " + in.Ref.String()}
+	l.keys = []lineKey{{account: in.Ref}}
 	if token := model.RefreshTokenOf(in.Credential); !token.IsZero() {
-		l.keys = append(l.keys, "token "+token.Reveal())
+		l.keys = append(l.keys, lineKey{refreshToken: token.Reveal()})
 	}
 	before := m.queue(l)
 	m.work.Go(func() {

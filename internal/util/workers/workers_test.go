@@ -1,4 +1,4 @@
-package actors
+package workers
 
 import (
 	"sync/atomic"
@@ -6,14 +6,14 @@ import (
 	"testing/synctest"
 )
 
-func TestWorkerPoolRunsAllAndKeepsNoMoreGoroutinesThanItMay(t *testing.T) {
+func TestPoolRunsAllAndKeepsNoMoreGoroutinesThanItMay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var p workerPool
+		var p Pool
 		var ran atomic.Int64
 		for range 3 {
 			hold := make(chan struct{})
 			for range 2 * maxIdle {
-				p.do(func() { <-hold; ran.Add(1) })
+				p.Go(func() { <-hold; ran.Add(1) })
 			}
 			close(hold)
 			synctest.Wait()
@@ -24,30 +24,30 @@ func TestWorkerPoolRunsAllAndKeepsNoMoreGoroutinesThanItMay(t *testing.T) {
 		if n := ran.Load(); n != 6*maxIdle {
 			t.Errorf("%d of %d ran", n, 6*maxIdle)
 		}
-		p.close() // the bubble's end finds a goroutine that is left
+		p.Close() // the bubble's end finds a goroutine that is left
 	})
 }
 
-func TestWorkerPoolReusesItsGoroutines(t *testing.T) {
+func TestPoolReusesItsGoroutines(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var p workerPool
+		var p Pool
 		for range 100 {
-			p.do(func() {})
+			p.Go(func() {})
 			synctest.Wait()
 		}
 		if n := len(p.idle); n != 1 {
 			t.Errorf("%d goroutines for one thing at a time", n)
 		}
-		p.close()
+		p.Close()
 	})
 }
 
-func TestWorkerPoolThatIsClosedWaitsForWhatRuns(t *testing.T) {
+func TestPoolThatIsClosedWaitsForWhatRuns(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var p workerPool
+		var p Pool
 		hold, done := make(chan struct{}), make(chan struct{})
-		p.do(func() { <-hold })
-		go func() { p.close(); close(done) }()
+		p.Go(func() { <-hold })
+		go func() { p.Close(); close(done) }()
 		synctest.Wait()
 		select {
 		case <-done:
