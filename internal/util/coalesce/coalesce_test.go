@@ -88,9 +88,9 @@ func TestCallThatHangsDelaysLaterCallersOnlyBriefly(t *testing.T) {
 	withEcho(t, func(t *testing.T, e *echo) {
 		e.ask(t.Context(), t, 1, nil)
 		e.ask(t.Context(), t, 2, nil)
-		time.Sleep(maxDelay - 1)
+		time.Sleep(maxDelay - time.Nanosecond)
 		e.wantCalls(t, 1)
-		time.Sleep(1)
+		time.Sleep(time.Nanosecond)
 		e.wantCalls(t, 2)
 		close(e.release)
 	})
