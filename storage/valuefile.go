@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"bufio"
 	"errors"
 	"io/fs"
 	"strings"
@@ -50,7 +51,7 @@ func (v *valueFiles) Create(name string, c vfs.DiskWriteCategory) (vfs.File, err
 	if err != nil || !strings.HasSuffix(name, ".blob") {
 		return f, err
 	}
-	return &valueFile{File: f, fail: v.fail}, nil
+	return &valueFile{File: f, buffer: bufio.NewWriterSize(f, valueBufferBytes), fail: v.fail}, nil
 }
 
 // GetDiskUsage implements vfs.FS. Pebble reports a failure as a background error, but
@@ -66,10 +67,14 @@ func (v *valueFiles) GetDiskUsage(path string) (vfs.DiskUsage, error) {
 // Unwrap implements vfs.FS.
 func (v *valueFiles) Unwrap() vfs.FS { return v.FS }
 
+// valueBufferBytes saves a system call for each block of [recordBlockBytes].
+const valueBufferBytes = 64 << 10
+
 // valueFile is written by one goroutine. It reports its first error when the flush or
 // compaction closes it.
 type valueFile struct {
 	vfs.File
+	buffer *bufio.Writer
 	fail   func(error)
 	failed error // the first one
 }
@@ -82,21 +87,24 @@ func (f *valueFile) note(err error) error {
 }
 
 func (f *valueFile) Write(p []byte) (int, error) {
-	n, err := f.File.Write(p)
+	n, err := f.buffer.Write(p)
 	return n, f.note(err)
 }
 
-func (f *valueFile) Sync() error { return f.note(f.File.Sync()) }
+func (f *valueFile) Sync() error { return f.note(errors.Join(f.buffer.Flush(), f.File.Sync())) }
 
-func (f *valueFile) SyncData() error { return f.note(f.File.SyncData()) }
+func (f *valueFile) SyncData() error { return f.note(errors.Join(f.buffer.Flush(), f.File.SyncData())) }
 
 func (f *valueFile) SyncTo(length int64) (fullSync bool, err error) {
+	if err := f.buffer.Flush(); err != nil {
+		return false, f.note(err)
+	}
 	fullSync, err = f.File.SyncTo(length)
 	return fullSync, f.note(err)
 }
 
 func (f *valueFile) Close() error {
-	err := f.note(f.File.Close())
+	err := f.note(errors.Join(f.buffer.Flush(), f.File.Close()))
 	if f.failed != nil {
 		f.fail(f.failed)
 	}
