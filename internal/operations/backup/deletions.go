@@ -21,6 +21,9 @@ import (
 // maxReceipt is more than a deletion receipt has.
 const maxReceipt = 64 << 10
 
+// ErrUnknownSigner means that a receipt may be of a backup's cluster, but nothing proves that.
+var ErrUnknownSigner = errors.New("no backup here knows the key that has signed it")
+
 // Ended is what has to stay deleted or revoked after a restore.
 type Ended struct {
 	Customers []jobs.Deleted
@@ -43,7 +46,8 @@ func (e *Ended) add(more Ended) {
 // evidence is what a backup or a receipt says, and the key that has signed it.
 type evidence struct {
 	Ended
-	by signature.Public
+	by   signature.Public
+	file string // of a receipt that was found in a folder
 }
 
 // continues reports whether the evidence is a backup of the same cluster as m. The cluster may have replaced its signing
@@ -61,7 +65,8 @@ type candidate struct {
 
 // Deletions returns what was deleted or revoked, and a backup may not know: that in the named files, that in a folder ("" is none),
 // and that in newer backups, of which the newest comes last. The files are newer backups and deletion receipts. Named
-// ones must be of the backup's cluster; elsewhere, those of other clusters are skipped.
+// ones must be of the backup's cluster; elsewhere, those of other clusters are skipped. A receipt that could be of
+// either is an [ErrUnknownSigner].
 func Deletions(ctx context.Context, of *Manifest, folder string, named []string, newer ...Reader) (Ended, error) {
 	all := Ended{secretsAsOf: of.EndedAt, signers: []signature.Public{of.PublicKey}}
 	backups, receipts, err := searchFolder(ctx, of, folder)
@@ -88,7 +93,7 @@ func Deletions(ctx context.Context, of *Manifest, folder string, named []string,
 	}
 	for i, found := range given {
 		if !slices.Contains(all.signers, found.by) {
-			return Ended{}, fmt.Errorf("%s: %w: it is signed with the key %s", named[i], ErrForeign, found.by)
+			return Ended{}, fmt.Errorf("%s is signed with the key %s, so either %w, or the key was replaced since; then also name a newer backup", named[i], found.by, ErrForeign)
 		}
 		all.add(found.Ended)
 	}
@@ -97,7 +102,22 @@ func Deletions(ctx context.Context, of *Manifest, folder string, named []string,
 			all.add(found.Ended)
 		}
 	}
+	for _, found := range receipts {
+		if i := slices.IndexFunc(found.Customers, all.mayLack); i >= 0 {
+			return Ended{}, fmt.Errorf("%s is a receipt for the deletion of %q, but %w. If the cluster's keys were replaced since, "+
+				"name a newer backup with --deleted. Without one, move the receipt away, restore, and repeat the deletion", found.file, found.Customers[i], ErrUnknownSigner)
+		}
+	}
 	return all, nil
+}
+
+// mayLack reports whether a deletion is not known, and too new for the newest backup to rule it out.
+func (e *Ended) mayLack(d jobs.Deleted) bool {
+	if d.At.Before(e.secretsAsOf.Truncate(time.Second)) {
+		return false
+	}
+	isSame := func(known jobs.Deleted) bool { return known.Tenant == d.Tenant && known.User == d.User }
+	return !slices.ContainsFunc(e.Customers, isSame)
 }
 
 // searchFolder returns the backups in a folder that are newer than of, oldest first, and all receipts.
@@ -117,6 +137,7 @@ func searchFolder(ctx context.Context, of *Manifest, folder string) (backups []c
 				backups = append(backups, candidate{name, m, read})
 			}
 		} else if found, err := read(); err == nil {
+			found.file = name
 			receipts = append(receipts, found)
 		}
 	}
@@ -164,7 +185,7 @@ func deletionsIn(ctx context.Context, name string) (evidence, error) {
 			return evidence{}, err
 		}
 		one, by, err := jobs.OpenReceipt(text)
-		return evidence{Ended{Customers: []jobs.Deleted{one}}, by}, err
+		return evidence{Ended: Ended{Customers: []jobs.Deleted{one}}, by: by}, err
 	}
 	if err != nil {
 		return evidence{}, err
@@ -191,7 +212,7 @@ func deletedIn(ctx context.Context, b Reader) (evidence, error) {
 		return evidence{}, err
 	}
 	secrets, err := withdrawn.WithdrawalsIn(kv)
-	return evidence{Ended{customers, secrets, b.Manifest().EndedAt, signers}, b.Manifest().PublicKey}, err
+	return evidence{Ended: Ended{customers, secrets, b.Manifest().EndedAt, signers}, by: b.Manifest().PublicKey}, err
 }
 
 // pairs are keys that can only be scanned.

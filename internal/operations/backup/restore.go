@@ -7,6 +7,7 @@ import (
 	"io"
 	iofs "io/fs"
 	"log/slog"
+	"slices"
 	"sync"
 	"time"
 
@@ -290,7 +291,7 @@ func (r *restorer) deleteAgain(ctx context.Context, kv *Offline) (err error) {
 		if err != nil {
 			return fmt.Errorf("delete %q again: %w", d, err)
 		}
-		if applied {
+		if applied && !slices.Contains(r.done.Deleted, d.String()) {
 			r.done.Deleted = append(r.done.Deleted, d.String())
 		}
 		if applied && !d.IsPending {

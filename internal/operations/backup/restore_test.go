@@ -266,6 +266,23 @@ func TestDeletionsOutliveTheSigningKey(t *testing.T) {
 	if _, err := Deletions(ctx, old.Manifest(), "", []string{filepath.Join(dir, "foreign")}); !errors.Is(err, ErrForeign) {
 		t.Errorf("a named backup of another cluster: %v", err)
 	}
+
+	// Without the newer backup, nothing shows whether the receipt's key is the cluster's.
+	for name, c := range map[string]struct {
+		deletedAt time.Time
+		want      error
+	}{
+		"a receipt from after the backup":  {time.Now(), ErrUnknownSigner},
+		"a receipt from before the backup": {time.Now().Add(-time.Hour), nil},
+	} {
+		alone := t.TempDir()
+		receipt, err := signature.SignJSON(key, signature.Deletion, wire.DeletionReceipt{Tenant: "last", DeletedAt: wire.At(c.deletedAt)})
+		must(t, err)
+		must(t, os.WriteFile(filepath.Join(alone, "last"), receipt, 0o600))
+		if ended, err := Deletions(ctx, old.Manifest(), alone, nil); !errors.Is(err, c.want) || len(ended.Customers) > 0 {
+			t.Errorf("%s: deleted are %v, and the error is %v", name, ended.Customers, err)
+		}
+	}
 }
 
 func TestBackupOfAnotherSignerIsNotRestored(t *testing.T) {
