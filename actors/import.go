@@ -17,7 +17,7 @@ import (
 // Import makes an account from credentials obtained elsewhere, or brings new ones to one that
 // exists. created reports which. Only a disconnected account can get another kind, or another integration without a move.
 func (s *System) Import(ctx context.Context, what model.Import) (a model.AccountView, created bool, err error) {
-	tokenID, end, err := s.reserve(ctx, &what)
+	tokenID, end, err := s.reserve(ctx, &what, false)
 	if err != nil {
 		return a, false, err
 	}
@@ -35,7 +35,7 @@ func (s *System) ImportNewer(ctx context.Context, what model.Import, trial bool)
 	var tokenID []byte
 	var end func()
 	lines, err := s.of(what.Ref).lineGate.passAfter(func() (err error) {
-		tokenID, end, err = s.reserve(ctx, &what)
+		tokenID, end, err = s.reserve(ctx, &what, true)
 		return err
 	})
 	if err != nil {

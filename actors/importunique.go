@@ -16,26 +16,47 @@ import (
 // provider treats that as theft and revokes the grant for both. So an import asks all shards
 // whether the same token was imported for another account, or is among its [model.RecentTokens].
 
+// lineCheckTimeout lets the line of a bulk import wait through an election for the leaders of all shards.
+const lineCheckTimeout = 8 * time.Second
+
+var errUnchecked = &model.Unavailable{
+	Err: model.ErrNoQuorum, RetryAfter: time.Second,
+	Reason: "a part of the cluster does not answer, so grantd cannot check that no other account has this refresh token; import it again",
+}
+
 // reserve checks the name of the account, and makes sure
 // that no other account was given the refresh token of an import. id
 // names the token; it is nil if that does not matter or is not known. Call end when the
 // import is over.
-func (s *System) reserve(ctx context.Context, what *model.Import) (id []byte, end func(), err error) {
+func (s *System) reserve(ctx context.Context, what *model.Import, isLine bool) (id []byte, end func(), err error) {
 	end = func() {}
 	if err := what.Ref.Validate(); err != nil {
 		return nil, end, &model.Unavailable{Err: model.ErrInvalid, Reason: err.Error()}
 	}
 	in, token := s.integration(what.Integration), model.RefreshTokenOf(what.Credential)
 	singleUse := in.Entry.Rotates() && !token.IsZero()
-	if s.tokenID == nil || !s.of(what.Ref).leads() {
+	if s.tokenID == nil {
 		return nil, end, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, capLimit)
+	if !s.of(what.Ref).leads() { // It could lead by the time that the actor gets the import.
+		return nil, end, model.ErrNotLeader
+	}
+	// A source still has the tokens of a refused line, but the caller of a single import may have no other copy.
+	needsProof := isLine && singleUse && !what.Reauthorise
+	timeout := capLimit
+	if needsProof {
+		timeout = lineCheckTimeout
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	if !singleUse || what.Reauthorise {
 		return s.sharedTokenID(ctx, what, in), end, nil
 	}
-	if id = s.tokenID(ctx, what.Integration, token); id == nil {
+	id = s.tokenID(ctx, what.Integration, token)
+	if id == nil && needsProof {
+		return nil, end, errUnchecked
+	}
+	if id == nil {
 		return nil, end, nil
 	}
 	for try := range 2 {
@@ -45,10 +66,14 @@ func (s *System) reserve(ctx context.Context, what *model.Import) (id []byte, en
 		if !s.importing.begin(id, what.Ref) {
 			continue
 		}
-		if !s.hasOtherHolder(ctx, model.GrantQuery{ID: id, OrID: model.RecentTokenID(in.Provider, token), But: what.Ref}) {
+		isTaken, isKnown := s.hasOtherHolder(ctx, model.GrantQuery{ID: id, OrID: model.RecentTokenID(in.Provider, token), But: what.Ref})
+		if !isTaken && (isKnown || !needsProof) {
 			return id, func() { s.importing.end(id) }, nil
 		}
 		s.importing.end(id)
+		if !isKnown {
+			return nil, end, errUnchecked
+		}
 	}
 	return nil, end, &model.FieldError{
 		Field: "credentials.refresh_token", Text: "belongs to another account, which is connected: the provider would end the grant for both. That account may have the only token that still works, so keep it, or have the person authorise this account. To move the grant, hand that account back to a file, disconnect it with revoke=never, and import the tokens from that file. If the provider does not rotate refresh tokens, set refresh_rotation of the integration to static",
@@ -65,17 +90,21 @@ func (s *System) IsRefreshTokenTaken(ctx context.Context, what *model.Import) bo
 	ctx, cancel := context.WithTimeout(ctx, capLimit)
 	defer cancel()
 	id := s.tokenID(ctx, what.Integration, token)
-	return id != nil && s.hasOtherHolder(ctx, model.GrantQuery{ID: id, But: what.Ref})
+	if id == nil {
+		return false
+	}
+	isTaken, _ := s.hasOtherHolder(ctx, model.GrantQuery{ID: id, But: what.Ref})
+	return isTaken
 }
 
-// hasOtherHolder returns false if a shard does not answer, so that new accounts do not depend on all shards.
-func (s *System) hasOtherHolder(ctx context.Context, q model.GrantQuery) bool {
+// hasOtherHolder asks all shards. isKnown is false if one does not answer.
+func (s *System) hasOtherHolder(ctx context.Context, q model.GrantQuery) (isTaken, isKnown bool) {
 	q.AtMost = 1
 	n, err := s.holders(ctx, q)
 	if err != nil {
 		s.log.Warn("could not check whether another account has the imported refresh token", "account", q.But.String(), "err", err)
 	}
-	return n > 0
+	return n > 0, err == nil
 }
 
 // sharedTokenID returns the id of a token that several accounts may have, if only that id can show it before a
