@@ -26,7 +26,9 @@ var errTooLarge = fmt.Errorf("%w: grantd must read all of it to add this account
 
 // takeBody prepares the body of the caller's request for sending.
 func (f *forward) takeBody(r *http.Request) error {
-	f.guardMethodField(r)
+	if err := f.guardMethodField(r); err != nil {
+		return err
+	}
 	if !f.target.scheme.NeedsBody(r.Header) {
 		return f.body.bufferForReplay(r)
 	}

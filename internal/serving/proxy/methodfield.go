@@ -17,7 +17,7 @@ import (
 var methodFieldPatterns = map[string]*regexp.Regexp{
 	"urlencoded": regexp.MustCompile(`[&;+ \[\]][_.]method[=\[\]\x00]`),
 	"multipart":  regexp.MustCompile(`["'=\s\[\]][_.]method["';\r\n\[\]\x00]`),
-	"json":       regexp.MustCompile(`"_method"`),
+	"json":       regexp.MustCompile(`"_method"(\s*:|\s{32})`),
 }
 
 // methodFieldUnescaper undoes, in lower case, the escapes that could hide the name. It keeps an escaped quote, which is
@@ -32,9 +32,12 @@ var methodFieldUnescaper = func() *strings.Replacer {
 }()
 
 // methodFieldOverlap is longer than a match in which every character is escaped.
-const methodFieldOverlap = 64
+const methodFieldOverlap = 128
 
-var errMethodField = policyError("some servers take the method from the field _method of the body")
+var (
+	errMethodField    = policyError("some servers take the method from the field _method of the body")
+	errCompressedForm = policyError("a compressed form could have the field _method, from which some servers take the method")
+)
 
 // methodFieldGuard is a body that fails at a field _method, so that the API never gets all of it.
 type methodFieldGuard struct {
@@ -46,9 +49,9 @@ type methodFieldGuard struct {
 
 // guardMethodField guards the body of a request if its key has rules for methods. An MCP server gets only messages that
 // [forward.checkMessage] has read.
-func (f *forward) guardMethodField(r *http.Request) {
+func (f *forward) guardMethodField(r *http.Request) error {
 	if !f.Key.HasPolicy() || r.Method != http.MethodPost || r.ContentLength == 0 || f.target.integration.MCP != nil {
-		return
+		return nil
 	}
 	media := strings.ToLower(strings.Join(r.Header["Content-Type"], ","))
 	if !strings.Contains(media, "/") { // Rails reads a body without a type as a form.
@@ -60,10 +63,18 @@ func (f *forward) guardMethodField(r *http.Request) {
 			guard.patterns = append(guard.patterns, pattern)
 		}
 	}
-	if guard.patterns != nil {
-		f.body.guard = guard
-		r.Body, r.GetBody = guard, nil
+	if guard.patterns == nil {
+		return nil
 	}
+	// Some APIs expect compressed JSON, so that passes.
+	encoding := strings.Join(r.Header["Content-Encoding"], ",")
+	isCompressed := encoding != "" && !strings.EqualFold(encoding, "identity")
+	if isForm := strings.Contains(media, "urlencoded") || strings.Contains(media, "multipart"); isForm && isCompressed {
+		return errCompressedForm
+	}
+	f.body.guard = guard
+	r.Body, r.GetBody = guard, nil
+	return nil
 }
 
 // Read implements io.Reader.

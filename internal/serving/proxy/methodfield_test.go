@@ -32,12 +32,14 @@ func TestABodyCannotOverrideTheMethodOfAPolicy(t *testing.T) {
 		{multipart, part(`"\_m\ethod"`), true},
 		{multipart, padding + "\r\n" + part(`'_method'`), true},
 		{object, `{"_method" : "DELETE"}`, true},
+		{object, `{"_method"` + strings.Repeat(" ", maxReplayBody) + `:"DELETE"}`, true},
 		{"application/vnd.api+JSON", `{"\u005fm\u0065thod":"DELETE"}`, true},
 		{object, `{"a":"` + padding + `","_method":"DELETE"}`, true},
 
 		{form, "method=card&payment_method=card&text=a%26_method%3Db&field=_method", false},
 		{multipart, padding + "\r\n" + part(`"payment_method"`), false},
 		{object, `{"method":"a","payment_method":"b","text":"{\"_method\":1} &_method=c"}`, false},
+		{object, `{"field":"_method","other":"_method"}`, false},
 		{"text/plain", "_method=DELETE", false},
 	} {
 		var arrived atomic.Int32
@@ -58,6 +60,16 @@ func TestABodyCannotOverrideTheMethodOfAPolicy(t *testing.T) {
 			if errors.Is(err, access.ErrPolicy) != tc.isRefused || errors.Is(err, ErrUnreachable) || hasArrived == tc.isRefused {
 				t.Errorf("%s %q, streamed %t: arrived %t: %v", tc.media, end, streamed, hasArrived, err)
 			}
+		}
+	}
+}
+
+func TestAPolicyRefusesACompressedFormButNotCompressedJSON(t *testing.T) {
+	p := builtInProxy(t, "github", bodyKey, func(http.ResponseWriter, *http.Request) {})
+	for media, isRefused := range map[string]bool{"application/x-www-form-urlencoded": true, "multipart/form-data": true, "": true, "application/json": false} {
+		c := call{method: "POST", path: "notes", body: "\x1f\x8b", allow: []string{"POST /notes"}, header: []string{"Content-Type", media, "Content-Encoding", "gzip"}}
+		if _, err := c.to(t, p); errors.Is(err, access.ErrPolicy) != isRefused {
+			t.Errorf("%q: %v", media, err)
 		}
 	}
 }
