@@ -142,3 +142,23 @@ func TestABucketWithBackupsOfTwoClusters(t *testing.T) {
 		t.Errorf("list without a bucket: %+v", r)
 	}
 }
+
+func TestARestoreFromAFolderOfBackupsReadsItsReceipts(t *testing.T) {
+	whole, _ := smallBackup(t)
+	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(whole) }))
+	defer node.Close()
+	folder := t.TempDir()
+	if r := grantd.Run(nil, "", "backup", folder, "--addr", node.URL, "--key", clitest.Key); r.Code != command.ExitDone {
+		t.Fatalf("backup: %+v", r)
+	}
+	if err := os.Mkdir(filepath.Join(folder, "chunks"), 0o700); err != nil { // Only an empty backup has none.
+		t.Fatal(err)
+	}
+	receipt := filepath.Join(folder, "acme.json")
+	if err := os.WriteFile(receipt, []byte(`{"document":{"tenant":"acme","asked_at"`), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if r := grantd.Run(nil, "", "restore", folder, "--data", t.TempDir()); r.Code != command.ExitFailed || !strings.Contains(r.Stderr, receipt) {
+		t.Errorf("the restore has not noticed a damaged receipt: %+v", r)
+	}
+}

@@ -105,7 +105,7 @@ func (o *restoreOptions) fromBucket(ctx context.Context, in *command.Input) erro
 	if err != nil {
 		return err
 	}
-	deleted, err := backup.Deletions(ctx, r.Manifest(), "", o.deleted, newer...)
+	deleted, err := backup.Deletions(ctx, r.Manifest(), r.Address().Folder, o.deleted, newer...)
 	if err != nil {
 		return err
 	}

@@ -7,7 +7,9 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/grantd/grantd/internal/activity/audit/signature"
@@ -15,6 +17,8 @@ import (
 	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/internal/registry/signing"
 	"github.com/grantd/grantd/internal/registry/withdrawn"
+	"github.com/grantd/grantd/internal/util/atomicfile"
+	"github.com/grantd/grantd/internal/util/input/textfile"
 	"github.com/grantd/grantd/storage"
 )
 
@@ -23,6 +27,11 @@ const maxReceipt = 64 << 10
 
 // ErrUnknownSigner means that a receipt may be of a backup's cluster, but nothing proves that.
 var ErrUnknownSigner = errors.New("no backup here knows the key that has signed it")
+
+// receiptStart matches how a receipt begins, and no other signed file.
+var receiptStart = regexp.MustCompile(`^\s*\{\s*"document":\s*\{\s*"tenant":\s*"[^"]*",\s*"(user|asked_at)"`)
+
+var errDamagedReceipt = errors.New("the receipt is damaged")
 
 // Ended is what has to stay deleted or revoked after a restore.
 type Ended struct {
@@ -64,7 +73,7 @@ type candidate struct {
 }
 
 // Deletions returns what was deleted or revoked, and a backup may not know: that in the named files, that in a folder ("" is none),
-// and that in newer backups, of which the newest comes last. The files are newer backups and deletion receipts. Named
+// and that in newer backups. The files are newer backups and deletion receipts. Named
 // ones must be of the backup's cluster; elsewhere, those of other clusters are skipped. A receipt that could be of
 // either is an [ErrUnknownSigner].
 func Deletions(ctx context.Context, of *Manifest, folder string, named []string, newer ...Reader) (Ended, error) {
@@ -77,6 +86,7 @@ func Deletions(ctx context.Context, of *Manifest, folder string, named []string,
 		name := "of " + r.Manifest().EndedAt.Format(time.RFC3339)
 		backups = append(backups, candidate{name, r.Manifest(), func() (evidence, error) { return deletedIn(ctx, r) }})
 	}
+	slices.SortStableFunc(backups, func(a, b candidate) int { return a.manifest.EndedAt.Compare(b.manifest.EndedAt) })
 	newest, err := newestOfCluster(of, backups)
 	if err != nil {
 		return Ended{}, err
@@ -120,7 +130,7 @@ func (e *Ended) mayLack(d jobs.Deleted) bool {
 	return !slices.ContainsFunc(e.Customers, isSame)
 }
 
-// searchFolder returns the backups in a folder that are newer than of, oldest first, and all receipts.
+// searchFolder returns the backups in a folder that are newer than of, and all receipts.
 func searchFolder(ctx context.Context, of *Manifest, folder string) (backups []candidate, receipts []evidence, err error) {
 	if folder == "" {
 		return nil, nil, nil
@@ -132,17 +142,32 @@ func searchFolder(ctx context.Context, of *Manifest, folder string) (backups []c
 			continue
 		}
 		read := func() (evidence, error) { return deletionsIn(ctx, name) }
-		if m, err := skim(name); err == nil {
-			if m.EndedAt.After(of.EndedAt) {
-				backups = append(backups, candidate{name, m, read})
+		m, err := skim(name)
+		if errors.Is(err, ErrNotBackup) {
+			var found evidence
+			if found, err = read(); err == nil {
+				found.file = name
+				receipts = append(receipts, found)
 			}
-		} else if found, err := read(); err == nil {
-			found.file = name
-			receipts = append(receipts, found)
+		} else if err == nil && m.EndedAt.After(of.EndedAt) {
+			backups = append(backups, candidate{name, m, read})
+		}
+		if isDamagedEvidence(e, err, of) {
+			return nil, nil, fmt.Errorf("%s may name later deletions, but cannot be read: %w. To restore without it, move it away", name, err)
 		}
 	}
-	slices.SortFunc(backups, func(a, b candidate) int { return a.manifest.EndedAt.Compare(b.manifest.EndedAt) })
 	return backups, receipts, err
+}
+
+// isDamagedEvidence reports whether a file is a broken backup or receipt that was written after a backup. err is from
+// reading it.
+func isDamagedEvidence(file os.DirEntry, err error, of *Manifest) bool {
+	isBroken := errors.Is(err, ErrIncomplete) || errors.Is(err, ErrDamaged) || errors.Is(err, errDamagedReceipt)
+	if !isBroken || strings.Contains(file.Name(), atomicfile.Suffix) {
+		return false
+	}
+	info, err := file.Info()
+	return err == nil && !info.ModTime().Before(of.EndedAt.Truncate(time.Second))
 }
 
 // newestOfCluster reads the last of the backups that is of the same cluster as of. That one has all earlier deletions.
@@ -184,7 +209,11 @@ func deletionsIn(ctx context.Context, name string) (evidence, error) {
 		if _, err := f.ReadAt(text, 0); err != nil {
 			return evidence{}, err
 		}
+		text = textfile.Unmark(text)
 		one, by, err := jobs.OpenReceipt(text)
+		if err != nil && receiptStart.Match(text) {
+			err = fmt.Errorf("%w: %w", errDamagedReceipt, err)
+		}
 		return evidence{Ended: Ended{Customers: []jobs.Deleted{one}}, by: by}, err
 	}
 	if err != nil {

@@ -24,6 +24,7 @@ import (
 	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/internal/registry/keysets"
 	"github.com/grantd/grantd/internal/registry/stores"
+	"github.com/grantd/grantd/internal/util/atomicfile"
 	"github.com/grantd/grantd/storage"
 	"github.com/grantd/grantd/storage/storagetest"
 	"github.com/grantd/grantd/wire"
@@ -280,6 +281,43 @@ func TestDeletionsOutliveTheSigningKey(t *testing.T) {
 		must(t, err)
 		must(t, os.WriteFile(filepath.Join(alone, "last"), receipt, 0o600))
 		if ended, err := Deletions(ctx, old.Manifest(), alone, nil); !errors.Is(err, c.want) || len(ended.Customers) > 0 {
+			t.Errorf("%s: deleted are %v, and the error is %v", name, ended.Customers, err)
+		}
+	}
+}
+
+func TestNoDamagedFileBesideABackupIsSkippedInSilence(t *testing.T) {
+	g, r, _ := newCluster(t)
+	key, err := r.Signing.SigningKey(t.Context())
+	must(t, err)
+	whole := backupBytes(t, g, key)
+	old, err := OpenFile(bytes.NewReader(whole))
+	must(t, err)
+	receipt, err := signature.SignJSON(key, signature.Deletion, wire.DeletionReceipt{Tenant: "acme", DeletedAt: wire.At(time.Now())})
+	must(t, err)
+	for name, c := range map[string]struct {
+		content []byte
+		age     time.Duration
+		deleted int
+		stops   bool
+	}{
+		"receipt":                                {content: receipt, deleted: 1},
+		"receipt with a byte-order mark":         {content: append([]byte("\uFEFF"), receipt...), deleted: 1},
+		"cut receipt":                            {content: receipt[:len(receipt)/2], stops: true},
+		"edited receipt":                         {content: bytes.Replace(receipt, []byte("acme"), []byte("acne"), 1), stops: true},
+		"cut backup":                             {content: whole[:len(whole)/2], stops: true},
+		"older cut backup":                       {content: whole[:len(whole)/2], age: time.Hour},
+		"interrupted backup" + atomicfile.Suffix: {content: whole[:len(whole)/2]},
+		"other signed file":                      {content: []byte(`{"document":{"id":"r1"},"signature":{}}`)},
+		"notes":                                  {content: []byte("restore on Monday")},
+		"empty":                                  {},
+	} {
+		dir := t.TempDir()
+		written := time.Now().Add(-c.age)
+		must(t, os.WriteFile(filepath.Join(dir, name), c.content, 0o600))
+		must(t, os.Chtimes(filepath.Join(dir, name), written, written))
+		ended, err := Deletions(t.Context(), old.Manifest(), dir, nil)
+		if stops := err != nil; stops != c.stops || len(ended.Customers) != c.deleted {
 			t.Errorf("%s: deleted are %v, and the error is %v", name, ended.Customers, err)
 		}
 	}
