@@ -41,8 +41,11 @@ func (s *System) reserve(ctx context.Context, what *model.Import, isLine bool) (
 	if !s.of(what.Ref).leads() { // It could lead by the time that the actor gets the import.
 		return nil, end, model.ErrNotLeader
 	}
+	recentID := model.RecentTokenID(in.Provider, token)
+	_, hasIntegration := s.integrations.Integration(what.Integration)
+	isCheckable := singleUse && !what.Reauthorise && hasIntegration && recentID != nil
 	// A source still has the tokens of a refused line, but the caller of a single import may have no other copy.
-	needsProof := isLine && singleUse && !what.Reauthorise
+	needsProof := isLine && isCheckable
 	timeout := capLimit
 	if needsProof {
 		timeout = lineCheckTimeout
@@ -66,7 +69,7 @@ func (s *System) reserve(ctx context.Context, what *model.Import, isLine bool) (
 		if !s.importing.begin(id, what.Ref) {
 			continue
 		}
-		isTaken, isKnown := s.hasOtherHolder(ctx, model.GrantQuery{ID: id, OrID: model.RecentTokenID(in.Provider, token), But: what.Ref})
+		isTaken, isKnown := s.hasOtherHolder(ctx, model.GrantQuery{ID: id, OrID: recentID, But: what.Ref})
 		if !isTaken && (isKnown || !needsProof) {
 			return id, func() { s.importing.end(id) }, nil
 		}
