@@ -28,7 +28,7 @@ func readsEventsAndRegistry(added size) int64 {
 
 // Each group compares its webhooks with the registry's.
 // It compares again if the registry changes meanwhile, which depends on the order of goroutines.
-func changesWebhook(added size) int64 { return added.webhooks * (2*costShards + 5) }
+func changesWebhook(added size) int64 { return added.webhooks * (3*(costShards+1) + 4) }
 
 // A secret that another webhook has too is neither withdrawn nor left unmentioned.
 func comparesSecrets(added size) int64 { return added.webhooks }
