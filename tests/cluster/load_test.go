@@ -99,13 +99,24 @@ func (l *load) refresh(ctx context.Context, apis []*client.Client, i int, a acco
 	}
 	err := l.at(apis, i, func(api *client.Client) error {
 		_, err := api.Refresh(ctx, a.name, &token.Generation)
+		if isHeldBack(err) {
+			return nil
+		}
+		if err == nil {
+			l.refreshes.Add(1)
+		}
 		return err
 	})
 	if err != nil {
 		l.fail(ctx, "refresh of "+a.name, err)
-		return
 	}
-	l.refreshes.Add(1)
+}
+
+// isHeldBack reports whether a node has paused the reports about an account. Callers report valid
+// tokens here, so that is the right answer once a load has run for some seconds.
+func isHeldBack(err error) bool {
+	answer, ok := errors.AsType[*client.Error](err)
+	return ok && answer.Cause == wire.CauseUnconfirmed
 }
 
 // hush stops the callers from requesting refreshes, and returns when none is in
