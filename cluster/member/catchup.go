@@ -72,6 +72,7 @@ func (m *Member) committed(ctx context.Context, _ []struct{}) (index uint64, err
 	}
 	for _, g := range groups {
 		if g.Group == consensus.MetaGroup && g.Leader == leader && g.Applied > 0 {
+			m.trust.noteMajority()
 			return g.Applied, nil
 		}
 	}
@@ -150,6 +151,6 @@ func (m *Member) saveLastCurrent(value []byte) {
 }
 
 // Current reports whether this node may check API keys against its copy of the registry. After a start or a freeze,
-// the copy must first be found current, and the call waits a moment for that. If that takes longer than distrustFor,
+// the copy must first be found current, and the call waits a moment for that. If no leader answers for distrustFor,
 // it is enough that the copy was current within ClusterConfig.TrustCopy.
 func (m *Member) Current() bool { return m.Alone() || m.trust.trusts() }

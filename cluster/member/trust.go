@@ -12,7 +12,7 @@ const (
 	defaultTrustCopy = time.Hour
 	// freezeAfter is the longest time for which the process may stand still without counting as frozen.
 	freezeAfter = 10 * time.Second
-	// distrustFor is how long a node waits for a current registry after a start or a freeze. If it takes longer, the
+	// distrustFor is how long a node waits for an answer of the majority after a start or a freeze. Without one, the
 	// majority is probably lost, and callers need the tokens of this node's replicas.
 	distrustFor = 10 * time.Second
 	// pulseEvery is how often a process notes that it runs.
@@ -36,7 +36,8 @@ func (i instant) since(earlier instant) time.Duration {
 
 // run is a time in which the process has not been frozen.
 type run struct {
-	began time.Time // on the monotonic clock
+	// waitsSince is when the run began, or when a leader last answered since. It is on the monotonic clock.
+	waitsSince atomic.Pointer[time.Time]
 	// current is closed when a check that began in this run has found the registry current.
 	current chan struct{}
 }
@@ -58,7 +59,7 @@ type pulse struct {
 
 // awaitsRegistry reports whether the process had just started or resumed, and had not found the registry current yet.
 func (p pulse) awaitsRegistry() bool {
-	return !p.run.hasBeenCurrent() && p.at.monotonic.Sub(p.run.began) < distrustFor
+	return !p.run.hasBeenCurrent() && p.at.monotonic.Sub(*p.run.waitsSince.Load()) < distrustFor
 }
 
 // copyTrust decides whether this node's copy of the registry is recent enough to check API keys against it.
@@ -113,13 +114,20 @@ func (t *copyTrust) pulse() pulse {
 		t.last.Store(&next)
 		return next
 	}
-	next.run = &run{began: next.at.monotonic, current: make(chan struct{})}
+	next.run = &run{current: make(chan struct{})}
+	next.run.waitsSince.Store(&next.at.monotonic)
 	t.last.Store(&next)
 	select {
 	case t.resumed <- struct{}{}:
 	default:
 	}
 	return next
+}
+
+// noteMajority notes that a leader has answered. So the copy will be current, and however long that takes, the node waits.
+func (t *copyTrust) noteMajority() {
+	p := t.pulse()
+	p.run.waitsSince.Store(&p.at.monotonic)
 }
 
 // confirm notes that the copy has all that was committed before a pulse. That says nothing about a later run.

@@ -101,6 +101,22 @@ func TestOnlyAFreezeInterruptsTheTrust(t *testing.T) {
 	}
 }
 
+func TestNodeWaitsForItsCopyOnlyWhileAMajorityAnswers(t *testing.T) {
+	withTrust(t, "behind", func(r *trustRig) {
+		r.restore(time.Now().Add(-time.Minute))
+		for range 10 {
+			r.noteMajority()
+			r.runFor(distrustFor / 2)
+			r.want(false, "while a leader answers")
+		}
+		r.runFor(distrustFor / 2)
+		r.want(true, "after the majority is lost")
+		r.confirm(r.pulse())
+		r.noteMajority()
+		r.want(true, "after catching up")
+	})
+}
+
 func TestCheckThatBeganBeforeAFreezeDoesNotCount(t *testing.T) {
 	withTrust(t, "frozen", func(r *trustRig) {
 		before := r.pulse()

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/node/nodetest"
+	"github.com/grantd/grantd/storage/storagetest"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -73,6 +74,30 @@ func TestRestartedNodeNeverAcceptsADeletedKey(t *testing.T) {
 		r.deleteLeaked()
 		time.Sleep(30 * time.Second)
 		r.start(0)
+		r.wantLeakedRefused()
+	})
+}
+
+// Raft pauses for up to ten seconds between attempts to reach a node, and a snapshot or a slow disk takes longer.
+func TestNodeThatCatchesUpSlowlyNeverAcceptsADeletedKey(t *testing.T) {
+	withAwayNode(t, func(r *awayRig) {
+		r.Stop("n3")
+		r.deleteLeaked()
+		time.Sleep(25 * time.Second)
+		disk := r.CopyDisk("n3")
+		r.PutBack("n3", disk)
+		r.start(0)
+		stalledUntil := time.Now().Add(15 * time.Second)
+		disk.BeforeWrite(func(storagetest.Write) error {
+			time.Sleep(time.Until(stalledUntil))
+			return nil
+		})
+		for time.Until(stalledUntil) > time.Second {
+			if r.status(r.leaked) == http.StatusOK {
+				r.T.Fatal("the deleted key is accepted")
+			}
+			time.Sleep(500 * time.Millisecond)
+		}
 		r.wantLeakedRefused()
 	})
 }
