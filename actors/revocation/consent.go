@@ -97,9 +97,19 @@ func isOutcomeUnknown(a model.RevocationAnswer) bool {
 // The statuses of proxies that may have passed a request on. Cloudflare and others use those from 520.
 const statusRequestTimeout, statusBadGateway, statusGatewayTimeout, firstProxyStatus = 408, 502, 504, 520
 
-func (e *entry) waitsForHolders() bool {
-	reasons := []string{model.DelayOwnPerson, model.DelayUnidentified, model.DelayHoldersUnknown}
-	return !e.isForced && slices.Contains(reasons, e.Reason)
+func (e *entry) waitsForHolders() bool { return !e.isForced && isWaitForHolders(e.Reason) }
+
+func isWaitForHolders(reason string) bool {
+	return reason == model.DelayOwnPerson || reason == model.DelayUnidentified || reason == model.DelayHoldersUnknown
+}
+
+// endWaitForHolders stores that a revocation will be sent, because consents ignore one that waits. Those that have just
+// done so get the time to store their accounts, which the next try finds.
+func (r *Revoker) endWaitForHolders(ctx context.Context, v model.Revocation) error {
+	next := v
+	next.Reason = ""
+	next.At = time.Now().UTC().Add(storeTime)
+	return r.reschedule(ctx, v, next)
 }
 
 // A person who consents after [model.ReconnectWait] is informed that the account is connected. So not even a forced

@@ -47,6 +47,8 @@ func (r *Revoker) step(ctx context.Context, v model.Revocation) error {
 	}
 	f.RevealsOthers = d.revealsOthers
 	switch {
+	case d.action == revoke && f.SparesOthers() && isWaitForHolders(v.Reason):
+		return r.endWaitForHolders(ctx, f.Revocation)
 	case d.action == revoke:
 		return r.revokeNow(ctx, f, d)
 	case d.action == wait:

@@ -21,6 +21,10 @@ var knownEverydayScripts = map[string]string{
 	"a device code meets it":                             revocationInFlight + "device bob acme/a",
 	"an install meets it":                                revocationInFlight + "install bob; claim globex/a",
 
+	"a reconnect meets a revocation that has waited for its person": "one-grant everyday few-workers slow-revocations; " +
+		"link bob acme/b; delete acme/b; identity-fails; link ada acme/a; revocations-fail; disconnect acme/a; link bob globex/a; " +
+		"revocations-fail for=20s; link bob acme/b; link ada acme/b; link ada acme/a",
+
 	"another tenant tries again after a refused refresh": "latest-only everyday; link ada acme/a; identity-fails for=10s; " +
 		"link ada globex/a hurried; refresh acme/a hurried; wait for=10s hurried; link ada globex/a",
 
