@@ -30,6 +30,8 @@ var knownAccessScripts = map[string]string{
 		"; mint acme/a name=m by=k user=bob may=proxy; key acme/b name=n limited-key may=proxy only-records api-tools; delete-key name=k",
 	"two links take an account over": "independent mailboxes; " + adaConnects +
 		"; invite acme/a allow_other_identity; invite acme/a allow_other_identity; follow bob; follow cy back=1",
+	"a link refuses a person before its account gets a user": "independent sites; invite acme/a; invite acme/a; follow ada orgs=z back=1" +
+		"; session acme/a; follow bob; assign acme/a",
 	"a key is deleted while a node is down": "independent mailboxes three-nodes; " + adaConnects + "; key acme/a name=k may=proxy; stop; delete-key name=k; start",
 }
 

@@ -171,7 +171,17 @@ func (a *api) getSessionLink(req *request) error {
 	case !req.key.MayChange(s.Link.Account()) || !req.key.SeesName(s.Account):
 		return notFound()
 	}
-	return req.json(http.StatusOK, linkResultOf(s))
+	result := linkResultOf(s)
+	if result.SignedInAs != "" && !req.mayStillChange(s.Account) {
+		result.SignedInAs = ""
+	}
+	return req.json(http.StatusOK, result)
+}
+
+// mayStillChange reports whether the caller may change the account of a link, which may have got a user since.
+func (req *request) mayStillChange(ref model.Ref) bool {
+	account, err := req.a.Accounts.Account(&req.ctx, ref)
+	return errors.Is(err, model.ErrNotFound) || err == nil && req.key.MayChange(&account)
 }
 
 // linkResultOf returns what has become of a link, as its customer sees it.
