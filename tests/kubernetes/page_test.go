@@ -240,7 +240,7 @@ func TestUpgradeFromTheReleasedChart(t *testing.T) {
 	o := newOperator(t, startKubernetes(t), "released")
 	o.unpackReleased()
 	o.run("kubectl delete quota all") // the job of that chart has no resources
-	o.run("sed -i '/minReadySeconds/d' values.yaml; helm install grantd released/deploy/helm --values values.yaml --set image.tag=released; " + rollout)
+	o.run("sed -i '/minReadySeconds/d; /^ingress:/d; /publicOnly/d' values.yaml; helm install grantd released/deploy/helm --values values.yaml --set image.tag=released; " + rollout)
 	o.follow("Install", 1)
 	o.connect()
 	for _, tag := range []string{"released", "new"} {
