@@ -129,12 +129,12 @@ func (l *lane) hasOpenHost(now time.Time) bool {
 	return false
 }
 
-// awaitProbe has the lane woken when the first of the hosts for which it has calls may be probed.
+// awaitProbe has the lane woken when the first of the hosts for which it has calls may be probed, or ends a pause.
 func (l *lane) awaitProbe(now time.Time) {
 	var first time.Time
 	for h := range l.queuedFor {
 		if h.isClosed(now) {
-			first = instant.Sooner(first, h.NextProbe())
+			first = instant.Sooner(first, h.NextOpening(now))
 		}
 	}
 	if !first.IsZero() {
@@ -167,6 +167,11 @@ func (p *Permit) leaveHost(result hostlimit.Result, now time.Time) {
 		if next.fillPlace(begun, now) {
 			begun++
 			passed = -1
+		}
+	}
+	if !result.Succeeded { // The host may pause now, and then no request is left whose end would wake the lanes.
+		for _, waiting := range h.lanes {
+			waiting.awaitProbe(now)
 		}
 	}
 }

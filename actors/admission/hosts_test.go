@@ -54,6 +54,32 @@ func TestIntegrationsShareTheLimitOfTheirHostInTurns(t *testing.T) {
 	})
 }
 
+func TestQueuedRefreshesBeginAfterTheHostHasPaused(t *testing.T) {
+	onNode(t, func(t *testing.T, n *node) {
+		quick := n.refreshesAt("x", "https://x.test/", "a", 1, scheduled)
+		wait(time.Second)
+		quick[0].end(succeeded)
+		all := n.refreshesAt("x", "https://x.test/", "a", 16, scheduled)
+		wait(40 * time.Second)
+		for _, r := range all[:14] {
+			r.end(succeeded)
+		}
+		wait(5 * time.Second)
+		queued := n.refreshesAt("y", "https://x.test/", "a", 10, scheduled)
+		before := countPlaced(queued)
+		for _, r := range slices.Concat(all[14:], queued[:before]) {
+			r.end(unanswered)
+		}
+		if got := countPlaced(queued[before:]); got != 0 {
+			t.Errorf("%d refreshes begin behind those that have timed out", got)
+		}
+		wait(15 * time.Second)
+		if countPlaced(queued[before:]) == 0 {
+			t.Error("no refresh begins after the pause")
+		}
+	})
+}
+
 func TestANodeStartsWithItsShareOfTheLimit(t *testing.T) {
 	onNode(t, func(t *testing.T, n *node) {
 		n.share = 0.25

@@ -1,6 +1,10 @@
 package hostlimit
 
-import "time"
+import (
+	"time"
+
+	"github.com/grantd/grantd/internal/util/time/instant"
+)
 
 // This file has how answers change the size of a limit.
 
@@ -8,10 +12,13 @@ import "time"
 // is not the cause.
 const unchangedShare = 0.8
 
-// slowdown is the worst of the late answers since the last one that was in time.
+// slowdown describes the late answers since the last one that was in time.
 type slowdown struct {
-	load int
-	took time.Duration
+	load    int           // the highest
+	took    time.Duration // the longest
+	answers int
+	// pausedUntil is when the host should have completed the requests that timed out in its queue.
+	pausedUntil time.Time
 }
 
 // lateAfter returns how long an answer may take before the limit shrinks.
@@ -45,8 +52,10 @@ func (l *Limit) learnFromSuccess(r *Request, result Result, now time.Time) {
 		l.learnFromPassed(r, took, now)
 	default:
 		if 2*r.load > l.slowdown.load {
-			l.slowdown = slowdown{load: max(l.slowdown.load, r.load), took: max(l.slowdown.took, took)}
+			l.slowdown.load = max(l.slowdown.load, r.load)
+			l.slowdown.took = max(l.slowdown.took, took)
 		}
+		l.slowdown.answers++
 		l.shrink(r, took, 1-float64(l.lateAfter())/float64(took), now)
 	}
 }
@@ -72,7 +81,20 @@ func (l *Limit) learnFromFailure(r *Request, took time.Duration, now time.Time) 
 	mayHaveQueued := r.load > 1 && r.passed == 0
 	if mayHaveQueued && took > min(l.lateAfter(), l.timeout*9/10) {
 		l.shrink(r, took, 1, now)
+		l.pauseForAbandoned(r, now)
 	}
+}
+
+// pauseForAbandoned gives the host the time to complete a request that has timed out in its queue, because the next
+// request would wait behind it. Only answers that took nearly as long show such a queue, and how fast it moves.
+func (l *Limit) pauseForAbandoned(r *Request, now time.Time) {
+	hasMovingQueue := l.slowdown.answers > 0 && l.latest > l.timeout/safeDivisor
+	if !r.Spends || !hasMovingQueue {
+		return
+	}
+	each := l.latest / time.Duration(l.slowdown.answers)
+	until := instant.Max(l.slowdown.pausedUntil, now).Add(each)
+	l.slowdown.pausedUntil = instant.Min(until, now.Add(maxPause))
 }
 
 // grow adds at most one place for each answer, so the limit at most doubles in the time of one request.

@@ -35,6 +35,8 @@ const (
 	// A host is probed when it has been silent for probeFactor times its latest answer, but at least minProbePause.
 	probeFactor   = 2
 	minProbePause = time.Second
+	// maxPause bounds the pause after timeouts, because the host may have dropped its queue.
+	maxPause = 5 * time.Minute
 	// IdleAfter is for how long a limit that has grown is kept without being used up.
 	IdleAfter = time.Minute
 	// protectionTime is for how long the limit applies after a request that spends something, or a late answer.
@@ -122,18 +124,29 @@ func (l *Limit) isStalled(now time.Time) bool {
 // HasRoom reports whether any tenant may begin a request.
 func (l *Limit) HasRoom(now time.Time) bool {
 	isProtected := now.Sub(l.spentAt) < protectionTime || l.WasLate(now)
-	return !isProtected || len(l.counted) < l.Size(now)
+	return !isProtected || len(l.counted) < l.Size(now) && !l.isPaused(now)
 }
+
+func (l *Limit) isPaused(now time.Time) bool { return now.Before(l.slowdown.pausedUntil) }
 
 // HasReserve reports whether a tenant without a request may begin one, even if there is no room. So tenants whose
 // requests hang cannot keep the others out: a few not at all, and many only until a probe has succeeded.
 func (l *Limit) HasReserve(now time.Time) bool {
-	return len(l.countedOf) < max(lowest, int(l.size)/reserveDivisor) || !now.Before(l.NextProbe())
+	hasFewTenants := len(l.countedOf) < max(lowest, int(l.size)/reserveDivisor)
+	return !l.isPaused(now) && (hasFewTenants || !now.Before(l.nextProbe()))
 }
 
-// NextProbe returns when a host that stays silent gets one more request. The pauses grow, because the host may have
+// NextOpening returns when a host without room may have a place again, even if no request ends.
+func (l *Limit) NextOpening(now time.Time) time.Time {
+	if l.isPaused(now) {
+		return l.slowdown.pausedUntil
+	}
+	return l.nextProbe()
+}
+
+// nextProbe returns when a host that stays silent gets one more request. The pauses grow, because the host may have
 // stalled, and each probe then risks another grant.
-func (l *Limit) NextProbe() time.Time {
+func (l *Limit) nextProbe() time.Time {
 	pause := l.lateAfter()
 	if l.fastest > 0 {
 		pause = max(probeFactor*l.latest, minProbePause)

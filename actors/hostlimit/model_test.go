@@ -39,7 +39,9 @@ func (o outcome) String() string {
 }
 
 type outcome struct {
-	timedOut      int
+	timedOut int
+	// timedOutLater are those of them that a node has sent after its first timeout.
+	timedOutLater int
 	longest, took time.Duration // of a success, and until the last one
 }
 
@@ -47,6 +49,8 @@ type modelNode struct {
 	Limit
 	waiting  []*modelRequest
 	inFlight []*modelRequest
+	// firstTimeout is 0 if there was none.
+	firstTimeout time.Duration
 }
 
 type modelRequest struct {
@@ -119,6 +123,10 @@ func (b backlog) play(seed uint64) (o outcome) {
 					result.Succeeded, o.longest, o.took = true, max(o.longest, now-r.sentAt), now
 				} else if !r.hangs {
 					o.timedOut++
+					n.firstTimeout = cmp.Or(n.firstTimeout, now)
+					if r.sentAt >= n.firstTimeout {
+						o.timedOutLater++
+					}
 				}
 				n.inFlight, left = slices.Delete(n.inFlight, j, j+1), left-1
 				n.End(&r.Request, result, at)
@@ -157,6 +165,24 @@ func TestNoRequestTimesOutInAQueue(t *testing.T) {
 		o := b.play(seed)
 		if o.timedOut > 0 || o.longest > b.timeout*3/4 || o.took > ideal*3/2+2*mean {
 			t.Errorf("seed %d, %+v, each takes %v: %+v; ideally it takes %v", seed, b, mean, o, ideal)
+		}
+	}
+}
+
+// A host works off the requests that have timed out, and later ones must not queue behind them.
+func TestACollapseLosesOnlyTheRequestsInFlight(t *testing.T) {
+	for _, tenants := range []int{0, 1, 20} {
+		for _, slowed := range []time.Duration{250 * time.Millisecond, 500 * time.Millisecond, 1500 * time.Millisecond} {
+			collapsing := func(_ *rand.Rand, _ int, at time.Duration) time.Duration {
+				if at < 3*time.Second {
+					return tick
+				}
+				return slowed
+			}
+			o := backlog{host: host{workers: 1, took: collapsing}, tenants: tenants, requests: 600}.play(1)
+			if o.timedOut == 0 || o.timedOutLater > 0 || o.took > 360*slowed {
+				t.Errorf("%d tenants, slowed to %v: %v; %d were sent after a timeout", tenants, slowed, o, o.timedOutLater)
+			}
 		}
 	}
 }
