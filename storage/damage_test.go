@@ -14,6 +14,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/sstable"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/grantd/grantd/internal/model"
@@ -262,6 +263,31 @@ var (
 // mostLost bounds how many accounts damage can cost. Each change is in a log twice, and three bytes can
 // touch both copies of one at most. Without the manifest, a few values match several files.
 var mostLost = map[pebblefile.Kind]int{0: 0, pebblefile.KindLog: 1, pebblefile.KindManifest: 20}
+
+// Reading all keys in order does not touch a table's Bloom filter, and random places rarely hit one.
+func TestDamagedFilterIsReportedAndSalvaged(t *testing.T) {
+	skipUsedStoreIfShort(t)
+	s := newUsedStore(t)
+	filters := 0
+	for name, content := range s.files {
+		if kind, _ := pebblefile.ParseName(name); kind != pebblefile.KindTable {
+			continue
+		}
+		table, err := sstable.NewMemReader(content, sstable.ReaderOptions{})
+		must(t, err)
+		layout, err := table.Layout()
+		must(t, errors.Join(err, table.Close()))
+		for _, filter := range layout.Filter {
+			filters++
+			if lost := s.checkSalvage(t, s.files.with(name, flipped(content, int(filter.Offset)))); lost > 0 {
+				t.Errorf("%s: %d accounts are lost", name, lost)
+			}
+		}
+	}
+	if filters == 0 {
+		t.Error("no table has a filter")
+	}
+}
 
 func TestDamageAnywhereIsReportedAndTheRestIsSalvaged(t *testing.T) {
 	skipUsedStoreIfShort(t)

@@ -79,7 +79,7 @@ func (db *DB) openLocked(o Options, lock *pebble.Lock) error {
 		return errors.Join(openError(db.fs, db.dir, err), marked.Close())
 	}
 	db.marks, db.notes = marked, newJournal(db)
-	if err = checkFormat(db.pdb, db.dir); err == nil {
+	if err = checkFormat(db.pdb, db.fs, db.dir); err == nil {
 		err = errors.Join(removeLeftovers(db.fs, db.importDir()), db.readLoss())
 	}
 	if err != nil {
@@ -169,7 +169,7 @@ func checkPebbleFormat(fsys vfs.FS, dir string) error {
 
 // checkFormat marks a new store with the format version. It refuses stores of other
 // programs and of newer versions.
-func checkFormat(pdb *pebble.DB, dir string) error {
+func checkFormat(pdb *pebble.DB, fsys vfs.FS, dir string) error {
 	key := []byte{tagFormat}
 	v, closer, err := pdb.Get(key)
 	if errors.Is(err, pebble.ErrNotFound) {
@@ -183,7 +183,7 @@ func checkFormat(pdb *pebble.DB, dir string) error {
 		return pdb.Set(key, encodeFormat(formatVersion), pebble.Sync)
 	}
 	if err != nil {
-		return damaged("format of the store in "+dir, err)
+		return openError(fsys, dir, err)
 	}
 	version, err := decodeFormat(v)
 	if err := errors.Join(err, closer.Close()); err != nil {

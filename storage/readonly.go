@@ -29,7 +29,7 @@ func OpenReadOnly(ctx context.Context, dir string, o Options) (*DB, error) {
 		err = openError(db.fs, dir, err)
 	}
 	if err == nil {
-		err = checkFormat(db.pdb, dir)
+		err = checkFormat(db.pdb, db.fs, dir)
 	}
 	if err != nil {
 		return nil, errors.Join(err, db.Close())

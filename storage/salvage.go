@@ -73,7 +73,7 @@ func Salvage(ctx context.Context, dir string, o Options, to *DB) (*Salvaged, err
 	if err := s.resolve(ctx); err != nil {
 		return nil, err
 	}
-	if err := checkFormat(to.pdb, dir); err != nil {
+	if err := checkFormat(to.pdb, to.fs, dir); err != nil {
 		return nil, err
 	}
 	groups, err := to.Groups()
