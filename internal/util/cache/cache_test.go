@@ -120,7 +120,7 @@ func TestBudgetFollowsTheMemoryLimit(t *testing.T) {
 		budget := ProcessBudget()
 		c := New[int, []byte](budget, Accounts)
 		go budget.FollowMemoryLimit(t.Context())
-		for _, step := range []struct{ others, least, most int64 }{{0, 99, 100}, {40, 99, 100}, {110, 40, 50}, {190, 15, 16}, {0, 99, 100}} {
+		for _, step := range []struct{ others, least, most int64 }{{0, 99, 100}, {20, 99, 100}, {80, 42, 52}, {190, 15, 16}, {0, 99, 100}} {
 			others := make([]byte, step.others*mib)
 			runtime.GC() // The budget ignores the first collection after it has shrunk.
 			runtime.GC()

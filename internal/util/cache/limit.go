@@ -18,8 +18,9 @@ const (
 	// minBytes is left to the caches however short memory is.
 	minBytes = 16 << 20
 	// maxLivePercent is how much of the memory limit may survive a garbage collection before the caches shrink. The
-	// rest is room for garbage, without which the collector would run all the time.
-	maxLivePercent = 80
+	// runtime and gaps in the heap take about 14 more, and the rest is room for garbage. At 80, a node whose accounts
+	// do not fit spends half of its time collecting.
+	maxLivePercent = 66
 	// BallastBytes is the size of [Budget.ballast].
 	BallastBytes = 96 << 20
 	// checkEvery is how often the budget looks for a new garbage collection.
@@ -65,12 +66,14 @@ func (b *Budget) FollowMemoryLimit(ctx context.Context) {
 		}
 		handled = use.collections
 		inUse := use.live - int64(len(b.ballast))
-		if use.live > limit/2 { // From here on the limit times the collections, and the ballast only takes room.
+		// From half of the limit on, the limit times the collections, and the ballast only takes room.
+		dropsBallast := b.ballast != nil && use.live > limit/2
+		if dropsBallast {
 			b.ballast = nil
 		}
 		usedBefore := b.Used()
 		b.fit(limit, inUse)
-		if b.Limit() < usedBefore { // A collection that is under way counts the evicted entries as live.
+		if dropsBallast || b.Limit() < usedBefore { // A collection that is under way counts what was freed as live.
 			handled = readMemoryUse().collections + 1
 		}
 	}
