@@ -17,8 +17,9 @@ import (
 var boundedOtherwise = []string{
 	"internal/activity/audit.(*recentReads)", "internal/oauth/scopereview.(*Recorder)", // until the next day
 	"internal/operations/monitoring/apioutage.(*Tracker)", // for 90 minutes
-	"runtime.",                                   // goroutines, which are reused
-	"storage.(*message)", "storage.Batch.Encode", // the entries of the log, until it is trimmed
+	"runtime.", // goroutines, which are reused
+	// The entries of the log, until it is trimmed. Each encoder allocates the room, and a message may enlarge it.
+	"storage.encode", "storage.Batch.Encode", "storage.(*message)",
 }
 
 // TestDeletedTenantsLeaveNoMemory counts every allocation, and so finds leaks that are too small for the samples of

@@ -192,9 +192,9 @@ func (n *neighbourhood) size() (s size) {
 func (n *neighbourhood) measure() []work {
 	start := time.Now()
 	least := n.round()
-	// The check of the health would fall on the same request again if a round took about as long as its period.
-	const healthPeriod = 10 * time.Second
-	time.Sleep(healthPeriod - time.Since(start)%healthPeriod + healthPeriod/2)
+	// Periodic work starts on whole seconds, and the wait for a job takes halves. So if the rounds are a quarter of a
+	// second out of step, no request meets such work in both.
+	time.Sleep(time.Second - time.Since(start)%time.Second + time.Second/4)
 	for i, w := range n.round() {
 		least[i] = work{min(least[i].Scanned, w.Scanned), min(least[i].Allocations, w.Allocations)}
 	}
