@@ -126,8 +126,8 @@ func TestARefusedRetryEndsTheAdviceAtOneOfThreeNodes(t *testing.T) {
 		r.Must(err)
 		_, err = r.api.Token(t.Context(), other.Name(), 0)
 		r.Must(err)
-		time.Sleep(3 * time.Second)
-		synctest.Wait() // A probe that is under way would take the place of the operator's retry.
+		// A pending probe would take the place of the operator's retry. Probes are five seconds apart, and this is midway.
+		time.Sleep(5 * time.Second)
 		for _, name := range r.accounts {
 			if a, err := r.api.Retry(t.Context(), name); err != nil || a.Incident != incident.ID {
 				t.Errorf("%s: the incident is %q before the retry: %v", name, a.Incident, err)
