@@ -17,8 +17,8 @@ const (
 	tryTime = holdersTimeout + maxAskTime
 	// storeTime is how long a consent may need from its question until its account is stored.
 	storeTime = 5 * time.Second
-	// discardWait replaces [model.ReconnectWait] for an abandoned request about a discarded grant. Each refused consent
-	// leaves such a grant, and so would renew the wait.
+	// discardWait replaces [model.ReconnectWait] for an abandoned request about a discarded grant. A link that is not
+	// confirmed leaves such a grant, which must not keep its person from trying again.
 	discardWait = time.Minute
 )
 

@@ -32,6 +32,7 @@ type consents struct {
 // providerQuirks has answers as a status, a space and a body.
 type providerQuirks struct {
 	revocationTime  time.Duration
+	duringExchange  func()
 	revocation      string // to all revocations
 	deadRevocation  string // to those of a dead token
 	userinfo        string // to all requests for the person
@@ -79,10 +80,13 @@ func (p *consents) RoundTrip(r *http.Request) (*http.Response, error) {
 
 func (p *consents) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	p.mu.Lock()
-	delay := p.revocationTime
+	q := p.providerQuirks
 	p.mu.Unlock()
 	if r.URL.Path == "/revoke" {
-		time.Sleep(delay)
+		time.Sleep(q.revocationTime)
+	}
+	if q.duringExchange != nil && r.Form.Has("code") {
+		q.duringExchange()
 	}
 	status, body, _ := strings.Cut(p.answer(r), " ")
 	code := 0
@@ -265,19 +269,54 @@ func TestAnAbandonedRequestOutlastsItsRevocation(t *testing.T) {
 
 func TestRefusedConsentsDoNotProlongTheWait(t *testing.T) {
 	t.Parallel()
-	synctest.Test(t, func(t *testing.T) {
-		c, p := startConsents(t, providerQuirks{revocation: "504 "})
-		disconnectAda(c, model.RevokeAuto)
-		time.Sleep(model.ReconnectWait - time.Minute)
-		if got := followLink(c, "second", "ada.new"); got != connect.OutcomeRevoking {
-			t.Errorf("within the wait, the link ends with %s", got)
+	for name, q := range map[string]providerQuirks{
+		"a gateway times out":    {revocation: "504 "},
+		"each request times out": {revocationTime: 20 * time.Second},
+	} {
+		for _, pause := range []time.Duration{25 * time.Second, 80 * time.Second} {
+			t.Run(fmt.Sprint(name, "/", pause), func(t *testing.T) {
+				t.Parallel()
+				synctest.Test(t, func(t *testing.T) {
+					c, p := startConsents(t, q)
+					disconnectAda(c, model.RevokeAuto)
+					began := time.Now()
+					got, code := connect.OutcomeRevoking, ""
+					for got == connect.OutcomeRevoking && time.Since(began) < model.ReconnectWait+pause {
+						time.Sleep(pause)
+						code = "ada." + model.NewID()
+						got = followLink(c, "second", code)
+					}
+					if waited := time.Since(began); waited < model.ReconnectWait {
+						t.Errorf("a link ends with %s after only %v", got, waited)
+					}
+					time.Sleep(time.Minute)
+					p.set(providerQuirks{})
+					time.Sleep(time.Hour)
+					if got != connect.OutcomeDone || !p.lives(code) {
+						t.Errorf("after the wait, the link ends with %s, and its grant lives: %t", got, p.lives(code))
+					}
+				})
+			})
 		}
-		time.Sleep(2 * time.Minute)
-		got := followLink(c, "second", "ada.later")
+	}
+}
+
+func TestADeletionRevokesTheGrantOfAConsentThatItOvertakes(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		c, p := startConsents(t, providerQuirks{})
+		p.removeApp() // So the revocation of the old grant does not reach the new one.
+		p.set(providerQuirks{revocation: "504 ", duringExchange: func() {
+			if _, err := c.Admin.DeleteTenant(t.Context(), "acme"); err != nil {
+				t.Error(err)
+			}
+			time.Sleep(3 * time.Second)
+		}})
+		got := followLink(c, "second", "ada.new")
 		p.set(providerQuirks{})
-		time.Sleep(2 * time.Hour)
-		if got != connect.OutcomeDone || !p.lives("ada.later") {
-			t.Errorf("after the wait, the link ends with %s, and the living grants are %v", got, p.isAlive)
+		time.Sleep(time.Hour)
+		if got != connect.OutcomeEnded || p.lives("ada.new") {
+			t.Errorf("the link ends with %s, and the living grants are %v", got, p.isAlive)
 		}
 	})
 }

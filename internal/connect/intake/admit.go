@@ -46,7 +46,7 @@ func (s *Service) Admit(ctx context.Context, g Grant, r Request) (result Result,
 	ctx, cancel := context.WithTimeout(ctx, admitTimeout)
 	defer cancel()
 	a := &admission{Service: s, grant: g, request: r, integration: s.integration(g.Integration)}
-	if r.Refusal == nil {
+	if r.Refusal == nil || errors.Is(r.Refusal, ErrBeingRevoked) { // The grant of an ended request must be revoked.
 		if err := records.Persist(ctx, a.checkOpen); isEnded(err) {
 			a.request.Refusal = err
 		}

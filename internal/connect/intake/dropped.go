@@ -17,6 +17,8 @@ const (
 	ReasonMayUninstall = "may_uninstall" // The entry does not allow the revocation of an install.
 	ReasonUnidentified = "unidentified"  // A revocation could not spare the accounts of the same person.
 	ReasonNotKept      = "not_kept"      // The tokens could not be stored, opened or handed over.
+	// ReasonRevocationPending leaves the grant to the pending revocation because of which it was refused.
+	ReasonRevocationPending = "revocation_pending"
 )
 
 // handOver passes a grant to the revoker, or abandons a grant that the revoker cannot take.

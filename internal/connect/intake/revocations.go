@@ -22,7 +22,7 @@ const (
 var ErrBeingRevoked = errors.New("an earlier grant of the same person is still being revoked")
 
 var errRevocationPending = &model.Unavailable{
-	Err: model.ErrProviderUnavailable, Reason: "revocation_pending", RetryAfter: revocationWait,
+	Err: model.ErrProviderUnavailable, Reason: ReasonRevocationPending, RetryAfter: revocationWait,
 }
 
 // AwaitRevocations waits briefly for the revocations that could invalidate a new grant for an account. Call it before the

@@ -154,6 +154,9 @@ func (a *admission) discard(ctx context.Context, refusal error) (isDone bool, er
 	case errors.Is(refusal, ErrOnlyIdentity): // It opens nothing, and its revocation could reach accounts whose person is unknown.
 		err = a.Abandon(ctx, g, ReasonUnidentified)
 		isDone = err == nil
+	case errors.Is(refusal, ErrBeingRevoked): // Its own revocation would refuse the person's next consent, and so on for ever.
+		err = a.Abandon(ctx, g, ReasonRevocationPending)
+		isDone = err == nil
 	case a.duplicate != nil:
 		g.Ref, g.Refused = a.duplicate.Ref, model.RefusedDuplicate
 		fallthrough

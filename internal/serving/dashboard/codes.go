@@ -89,6 +89,7 @@ var reasons = map[string]string{
 	"not_kept":             "grantd could not keep the grant's tokens.",
 	"not_revoked":          "The provider answered that it has not revoked the grant.",
 	"unknown_fact":         "The revocation needs a fact that the account lacks.",
+	"revocation_pending":   "The person's earlier grant was still being revoked, which may have reached this one too.",
 	"may_uninstall":        "A revocation could uninstall your app, so grantd sent none.",
 	"credentials_replaced": "The account had got new credentials before the revocation reached it.",
 }
