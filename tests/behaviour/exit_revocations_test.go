@@ -77,7 +77,8 @@ func (e *exitJudge) mayBeShared(g stricttest.Grant, s scriptStep) bool {
 	return slices.ContainsFunc(e.custodies, func(c custody) bool {
 		a := e.accounts[c.account]
 		mayHold := !a.isGone() && (a.grant.Name == c.grant || a.grant.Name == "")
-		return mayHold && !s.selects(c.account, a.User) && e.p.mayReach(g, e.grant(c.grant))
+		staysUnknown := e.p.is("no-userinfo") && !a.knowsPerson() && !e.p.revokesSingleTokens()
+		return mayHold && !s.selects(c.account, a.User) && (staysUnknown || e.p.mayReach(g, e.grant(c.grant)))
 	})
 }
 

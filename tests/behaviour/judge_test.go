@@ -270,7 +270,13 @@ func (j *judge) checkUseOfTokens(now map[string]seenAccount) string {
 		holders[a.grant.Name] = name
 	}
 	j.noteProbes()
-	return strings.Join(j.p.market.Violations(j.sawProbe.Load()), "; ")
+	return strings.Join(j.p.market.Violations(j.sawProbe.Load() || j.mayHaveLostRefusal()), "; ")
+}
+
+// mayHaveLostRefusal reports whether a kill has interrupted a refresh, perhaps after the provider had refused it.
+func (j *judge) mayHaveLostRefusal() bool {
+	wasRetried := func(name string) bool { return j.historyHas(name, "an interrupted refresh is presented once more") }
+	return len(j.p.market.Violations(false)) > 0 && slices.ContainsFunc(accountNames, wasRetried)
 }
 
 // noteProbes records whether the failures have looked like an incident, in which refused tokens are tried again.

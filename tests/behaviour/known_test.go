@@ -67,6 +67,7 @@ var knownWaysIn = map[string]string{
 	"a swapped consent seems outdated, and waits":          "latest-only; link ada acme/a confirm_url overlaps late-request; link ada acme/a",
 	"a tenant is deleted after a probe":                    "shops; link ada acme/a reconnect; uninstall ada; link ada acme/b; disconnect globex/a; uninstall ada; exchange ada globex/a allow_other_identity overlaps; install bob overlaps late-request; delete acme/a",
 	"the own link of an uninstalled account expires":       "latest-only refuse-transfers; exchange ada acme/a; exchange bob globex/a; link ada acme/b; link bob globex/a reconnect confirm_url overlaps; link bob acme/b reconnect loses-answer; link ada acme/b; confirm; uninstall ada; wait; link ada acme/a add confirm_url allow_other_identity",
+	"a kill loses the refusal of a refresh":                "shops; link ada globex/a; link ada globex/a overlaps loses-answer; restart",
 	"an install expires":                                   "independent; install ada; wait; wait; claim acme/a",
 }
 

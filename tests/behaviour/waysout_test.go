@@ -22,6 +22,7 @@ var knownWaysOut = map[string]string{
 	"a colleague reconnects during a failure":    "independent way-out; link ada acme/a; revocations-fail ada; disconnect acme/a; link bob acme/a allow_other_identity; revoke-all; delete acme/a",
 	"a report is read after a second disconnect": "one-grant way-out; link ada acme/a; revocations-fail ada; revoke-all; link bob acme/a allow_other_identity; disconnect acme/a",
 	"a person at another server is unknown":      "independent own-servers way-out; link ada acme/a; identity-fails for=5m; link bob globex/a; delete acme/a",
+	"an imported person stays unknown":           "one-token unknown-reach no-userinfo subject-field way-out; import ada acme/b; link bob globex/a; disconnect globex/a",
 	"a forced revocation meets new tokens":       "independent way-out; link ada acme/a; revocations-fail; disconnect acme/a revoke=always; link ada acme/a",
 	"a forced revocation meets the same tokens":  "independent way-out; link ada acme/a; revocations-fail; disconnect acme/a revoke=always; link ada acme/a same-tokens; wait",
 	"a forced revocation meets the same grant":   "one-grant way-out; link ada acme/a; revocations-fail; disconnect acme/a revoke=always; link ada acme/a; wait",
