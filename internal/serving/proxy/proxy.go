@@ -153,16 +153,20 @@ func New(c Config) *Proxy {
 	return p
 }
 
+// maxIdleConnsPerHost lets the connections of a burst of calls serve the next burst. Idle ones close within seconds.
+const maxIdleConnsPerHost = 1024
+
 // newTransport returns a transport that also speaks HTTP/2, and has no bound on
 // connections: a stream can hold one for hours.
 func newTransport(o outgoing.Options, l Limits) *outgoing.Transport {
 	t := outgoing.NewTransport(o)
 	t.Protocols.SetHTTP2(true)
-	t.DialContext = dialSendConn(t.DialContext)
+	t.DialContext = (&dialer{connect: t.DialContext, spare: make(map[string]int)}).dial
 	// One stream can keep a connection for hours that other requests use. If the network
 	// has dropped it, no answer to a ping comes.
 	t.HTTP2 = &http.HTTP2Config{SendPingTimeout: 30 * time.Second, PingTimeout: 15 * time.Second}
 	t.MaxConnsPerHost, t.MaxIdleConns = 0, 0
+	t.MaxIdleConnsPerHost = maxIdleConnsPerHost
 	t.ResponseHeaderTimeout, t.ExpectContinueTimeout = l.AnswerTimeout, time.Second
 	return t
 }

@@ -7,7 +7,6 @@ import (
 	"net"
 	"net/http"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
@@ -106,14 +105,15 @@ func (p *Proxy) transmit(req *http.Request, f *forward) (*http.Response, error) 
 	_, span := tracing.Start(ctx, "provider's API", trace.WithSpanKind(trace.SpanKindClient),
 		trace.WithAttributes(tracing.Integration.String(f.target.integration.ID)))
 	defer span.End()
-	var connected atomic.Bool
-	res, err := p.transportTo(f.target).RoundTrip(req.WithContext(withBegin(ctx, &connected)))
+	var conn connRequest
+	res, err := p.transportTo(f.target).RoundTrip(req.WithContext(conn.start(ctx)))
+	conn.stopWaiting()
 	if err != nil {
 		tracing.Fail(span, "no_answer")
-		if p.OnUnreachable != nil && !connected.Load() {
+		if p.OnUnreachable != nil && !conn.isConnected.Load() {
 			p.OnUnreachable(f.Ref.Tenant, f.target.integration.ID, f.to)
 		}
-		return nil, withHop(unreachable(ctx, err), connected.Load())
+		return nil, withHop(unreachable(ctx, err), conn.isConnected.Load())
 	}
 	span.SetAttributes(tracing.Status.Int(res.StatusCode))
 	if nonce := apiauth.DPoPNonce(res.Header); nonce != "" {

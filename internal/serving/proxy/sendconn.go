@@ -1,10 +1,7 @@
 package proxy
 
 import (
-	"context"
-	"crypto/tls"
 	"net"
-	"net/http/httptrace"
 	"sync/atomic"
 )
 
@@ -14,7 +11,8 @@ import (
 // what has happened. If the first write fails, http.Transport can send the request once more.
 type sendConn struct {
 	net.Conn
-	begun atomic.Bool // a part of the request was written
+	begun   atomic.Bool // a part of the request was written
+	onTaken func()      // is called for each request, and when the connection is closed
 }
 
 // Write implements io.Writer.
@@ -27,28 +25,14 @@ func (c *sendConn) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// dialSendConn returns a function that dials such connections.
-func dialSendConn(dial func(context.Context, string, string) (net.Conn, error)) func(context.Context, string, string) (net.Conn, error) {
-	return func(ctx context.Context, network, addr string) (net.Conn, error) {
-		c, err := dial(ctx, network, addr)
-		if err != nil {
-			return nil, err
-		}
-		return &sendConn{Conn: c}, nil
-	}
+// beginRequest notes that the connection has got its next request.
+func (c *sendConn) beginRequest() {
+	c.onTaken()
+	c.begun.Store(false)
 }
 
-// withBegin returns a context that notifies a connection when it gets the next request. It also
-// sets connected then.
-func withBegin(ctx context.Context, connected *atomic.Bool) context.Context {
-	return httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(got httptrace.GotConnInfo) {
-		connected.Store(true)
-		c := got.Conn
-		if secure, ok := c.(*tls.Conn); ok {
-			c = secure.NetConn()
-		}
-		if s, ok := c.(*sendConn); ok {
-			s.begun.Store(false)
-		}
-	}}) // it adds the trace that ctx has to this one, so each request needs its own
+// Close implements io.Closer.
+func (c *sendConn) Close() error {
+	c.onTaken()
+	return c.Conn.Close()
 }
