@@ -86,8 +86,8 @@ func (e *entry) mayStillTakeEffect(now time.Time) bool {
 // isOutcomeUnknown reports whether a request may have reached the provider, whose own answer has not come back.
 func isOutcomeUnknown(a model.RevocationAnswer) bool {
 	switch a.Status {
-	case 0: // A request that was written can get deadline_passed too, if its deadline is noticed before its timer fires.
-		return a.Code == "timeout" || a.Code == "deadline_passed" || a.Code == "connection_lost"
+	case 0:
+		return a.Code == "timeout" || a.Code == "connection_lost"
 	case statusRequestTimeout, statusBadGateway, statusGatewayTimeout:
 		return true
 	}

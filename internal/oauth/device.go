@@ -113,7 +113,7 @@ var errorCodeForm = regexp.MustCompile(`^[A-Za-z0-9]+(_[A-Za-z0-9]+)+$`)
 // stop then (RFC 8628 section 3.5).
 func isFinalRefusal(f *model.Failure) bool {
 	isJudged := slices.Contains([]int{http.StatusOK, http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden}, f.Status)
-	isUnread := slices.Contains([]string{codeLost, codeTooLate, model.CodeProxy, model.CodeAnswerTooLong}, f.Code)
+	isUnread := slices.Contains([]string{codeLost, model.CodeProxy, model.CodeAnswerTooLong}, f.Code)
 	isServersCode := errorCodeForm.MatchString(f.Code) && !isUnread && !strings.HasSuffix(f.Code, "_answer") // See [fallbackErrorCode].
 	mayPass := f.Code == "server_error" || strings.Contains(strings.ToLower(f.Code), "pending")
 	return f.Class == model.Unrecognised && isJudged && isServersCode && !mayPass

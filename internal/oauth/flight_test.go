@@ -101,6 +101,22 @@ func TestRequestEndsAtItsDeadlineAndWithItsContext(t *testing.T) {
 	})
 }
 
+func TestOnlyAnUnsentRequestHasMissedItsDeadline(t *testing.T) {
+	for want, isWritten := range map[string]bool{codeTooLate: false, codeTimeout: true} {
+		f := newRequestTracker(t.Context())
+		hooks := httptrace.ContextClientTrace(f.ctx)
+		hooks.GetConn("p.example:443")
+		if isWritten {
+			hooks.WroteHeaders()
+		}
+		f.deadline = time.Now() // It is noticed before the context's timer fires.
+		if got := transportErrorCode(f, f.checkDeadline()); got != want {
+			t.Errorf("written: %v; got %s, want %s", isWritten, got, want)
+		}
+		f.end()
+	}
+}
+
 // The provider has no part in these: whoever reads the history should look for the
 // fault at home.
 func TestFailuresOfTheOwnMachineAreNamed(t *testing.T) {

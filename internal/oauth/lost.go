@@ -27,10 +27,11 @@ const (
 func transportErrorCode(f *requestTracker, err error) string {
 	var timeout net.Error
 	diagnosis, _ := outgoing.Diagnose(err, outgoing.TrustIntegration)
+	isLate := errors.Is(err, errTooLate) || errors.Is(context.Cause(f.ctx), errTooLate)
 	switch {
-	case errors.Is(err, errTooLate), errors.Is(context.Cause(f.ctx), errTooLate):
+	case isLate && !f.sent():
 		return codeTooLate
-	case errors.Is(context.Cause(f.ctx), context.DeadlineExceeded):
+	case isLate, errors.Is(context.Cause(f.ctx), context.DeadlineExceeded):
 		return codeTimeout
 	case f.ctx.Err() != nil:
 		return codeCanceled
