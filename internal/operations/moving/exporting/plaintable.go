@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"path/filepath"
 	"strings"
 	"time"
@@ -36,8 +37,12 @@ func jsonTable(w io.Writer) PlainTable {
 	return PlainTable{func(a *wire.NewAccount) error { return lines.Encode(a) }, func() error { return nil }}
 }
 
-// Columns are those that grantd import --file finds. It asks before it reads or ignores a user.
-var Columns = []string{"tenant", "id", "integration", "type", "access_token", "refresh_token", "expires_at", "scopes", "api_key", "username", "password", "user"}
+// Columns are those that grantd import --file finds, except for secrets. It asks before it reads or ignores a user.
+// New columns go last, because other systems read them by position.
+var Columns = []string{
+	"tenant", "id", "integration", "type", "access_token", "refresh_token", "expires_at", "scopes", "api_key", "username", "password", "user",
+	"values", "variables", "facts", "secrets",
+}
 
 // RowOf returns what an account has in these columns. Its tenant and id have the names that they were
 // imported with.
@@ -47,10 +52,26 @@ func RowOf(a *wire.NewAccount) []string {
 		end = c.ExpiresAt.UTC().Format(time.RFC3339)
 	}
 	tenant, id := accountfile.OriginalNames(a.Tenant, a.ID, a.DisplayName, a.Facts)
+	facts := maps.Clone(a.Facts)
+	delete(facts, wire.FactImportedTenant)
+	delete(facts, wire.FactImportedID)
 	return []string{
 		tenant, id, a.Integration, c.Type, c.AccessToken.Reveal(), c.RefreshToken.Reveal(), end, strings.Join(c.Scopes, " "),
 		c.APIKey.Reveal(), c.Username, c.Password.Reveal(), a.User,
+		objectOf(c.Values), objectOf(a.Variables), objectOf(facts), objectOf(c.Secrets),
 	}
+}
+
+// objectOf returns a JSON object, or an empty text if there are no members.
+func objectOf[T ~string](members map[string]T) string {
+	if len(members) == 0 {
+		return ""
+	}
+	var text strings.Builder
+	object := json.NewEncoder(&text)
+	object.SetEscapeHTML(false)
+	_ = object.Encode(members) // A map of strings cannot fail.
+	return strings.TrimSpace(text.String())
 }
 
 func csvTable(w io.Writer) PlainTable {
