@@ -47,7 +47,7 @@ func (r *Rotation) Count(ctx context.Context, q Query) (c Counts, err error) {
 	if q.Tenant == "" {
 		t, err = r.census.get(ctx)
 	} else {
-		t = r.tally(ctx, q.Tenant)
+		t = r.tally(ctx, q)
 		err = t.err
 	}
 	if err != nil {
@@ -122,7 +122,7 @@ func (r *Rotation) runCount(ctx context.Context) {
 			return
 		case <-c.wanted:
 		}
-		t := r.tally(ctx, "")
+		t := r.tally(ctx, Query{})
 		c.mu.Lock()
 		c.last = t
 		close(c.next)
@@ -131,15 +131,15 @@ func (r *Rotation) runCount(ctx context.Context) {
 	}
 }
 
-// tally counts the values of a tenant, or of all.
-func (r *Rotation) tally(ctx context.Context, tenant string) *tally {
+// tally counts the values of a tenant's keys or, if q names no tenant, of all keys.
+func (r *Rotation) tally(ctx context.Context, q Query) *tally {
 	t := &tally{led: make(map[uint32]int), copies: make(map[uint32]int), began: time.Now()}
 	working, seen := t.began, 0
-	t.groups, t.err = r.cfg.Store.Sealed(tenant, func(v model.Sealed, led bool) error {
-		if id, ok := v.Key(); ok && led {
-			t.led[id]++
-		} else if ok {
-			t.copies[id]++
+	t.groups, t.err = r.cfg.Store.Sealed(q, func(key uint32, led bool) error {
+		if led {
+			t.led[key]++
+		} else {
+			t.copies[key]++
 		}
 		seen++
 		if seen%64 > 0 {

@@ -10,7 +10,6 @@ import (
 	"golang.org/x/time/rate"
 
 	"github.com/grantd/grantd/envelope"
-	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/util/time/clock"
 )
 
@@ -34,10 +33,10 @@ type Pace = *rate.Limiter
 
 // Store is what this node has on its disk. Methods may be called concurrently.
 type Store interface {
-	// Sealed calls fn with everything that may be a sealed value of a tenant, or of all if
-	// tenant is empty. led is false for copies of what another node leads. It returns the
-	// raft groups that this node leads.
-	Sealed(tenant string, fn func(v model.Sealed, led bool) error) (groups []uint16, err error)
+	// Sealed calls fn with the id of the key of everything that may be a sealed value. If q names
+	// a tenant, it may leave out the values of other tenants and of keys that are not in q. led is
+	// false for copies of what another node leads. It returns the raft groups that this node leads.
+	Sealed(q Query, fn func(key uint32, led bool) error) (groups []uint16, err error)
 	// Reseal seals what this node leads with the present keys of some tenants, and returns how
 	// much of it could not be written now. present has the ids of these keys.
 	Reseal(ctx context.Context, present map[string]uint32, pace Pace) (left int, err error)
@@ -60,7 +59,7 @@ type Policy struct {
 	// Settle is the time between two looks for keys that nothing uses. No sealed value is on
 	// its way to a disk for longer. Default 10 minutes.
 	Settle time.Duration
-	// HeldFor is how long an old key of [model.SystemTenant] is kept at least. It opens
+	// HeldFor is how long an old key of model.SystemTenant is kept at least. It opens
 	// positions in the event stream, which readers keep. Default 30 days.
 	HeldFor time.Duration
 	// PerSecond is how many records this node seals again in a second. Default 1000.

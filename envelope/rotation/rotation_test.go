@@ -165,12 +165,12 @@ func (w *world) Ask(_ context.Context, at time.Time) error {
 	return nil
 }
 
-func (w *world) Sealed(tenant string, fn func(v model.Sealed, led bool) error) ([]uint16, error) {
+func (w *world) Sealed(q Query, fn func(key uint32, led bool) error) ([]uint16, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for l, v := range w.values {
-		if tenant == "" || l.Tenant == tenant {
-			if err := fn(v, true); err != nil {
+		if key, ok := v.Key(); ok && (q.Tenant == "" || l.Tenant == q.Tenant) {
+			if err := fn(key, true); err != nil {
 				return nil, err
 			}
 		}

@@ -17,8 +17,9 @@ import (
 // startRotation starts this node's part in replacing the keys of tenants. It works until ctx
 // is cancelled.
 func (core *Core) startRotation(ctx context.Context, c CoreConfig) {
+	store := sealedStore{core, keysets.NewUses(core.Member.KV())}
 	core.Rotation = rotation.New(rotation.Config{
-		Sealer: core.Sealer, Keysets: core.keysets(), Store: sealedStore{core}, Cluster: sealedCluster{core}, Policy: c.Rotation, Logger: c.Logger,
+		Sealer: core.Sealer, Keysets: core.keysets(), Store: store, Cluster: sealedCluster{core}, Policy: c.Rotation, Logger: c.Logger,
 	})
 	core.Member.KV().OnChange(func(keys []string) {
 		if keys == nil {
@@ -38,20 +39,28 @@ func (core *Core) startRotation(ctx context.Context, c CoreConfig) {
 }
 
 // sealedStore implements rotation.Store.
-type sealedStore struct{ core *Core }
+type sealedStore struct {
+	core *Core
+	uses *keysets.Uses
+}
 
 // Sealed implements rotation.Store.
-func (s sealedStore) Sealed(tenant string, fn func(v model.Sealed, leads bool) error) (led []uint16, err error) {
+func (s sealedStore) Sealed(q rotation.Query, fn func(key uint32, leads bool) error) (led []uint16, err error) {
 	for _, g := range s.core.host.Groups() {
 		_, leads := g.IsLeader()
 		if leads {
 			led = append(led, g.State().ID())
 		}
-		found := func(v model.Sealed) error { return fn(v, leads) }
-		if g.State().ID() == consensus.MetaGroup { // with everything that is no account
-			err = g.State().Scan(nil, nil, func(_, record []byte, _ uint64) (bool, error) { return true, rotation.SealedIn(record, found) })
-		} else {
-			err = g.State().Sealed(tenant, found)
+		found := func(key uint32) error { return fn(key, leads) }
+		switch {
+		case g.State().ID() != consensus.MetaGroup:
+			err = g.State().Sealed(q.Tenant, withKeyID(found))
+		case q.Tenant != "":
+			err = s.uses.Each(q.Keys, found)
+		default:
+			err = g.State().Scan(nil, nil, func(_, record []byte, _ uint64) (bool, error) {
+				return true, rotation.SealedIn(record, withKeyID(found))
+			})
 		}
 		if err != nil {
 			return nil, err
@@ -59,8 +68,16 @@ func (s sealedStore) Sealed(tenant string, fn func(v model.Sealed, leads bool) e
 	}
 	// Answers of providers that are not committed yet.
 	return led, s.core.db.Journal().Each(func(_ string, entry []byte) (bool, error) {
-		return true, rotation.SealedIn(entry, func(v model.Sealed) error { return fn(v, true) })
+		return true, rotation.SealedIn(entry, withKeyID(func(key uint32) error { return fn(key, true) }))
 	})
+}
+
+// withKeyID returns a function that calls fn with the id of a sealed value's key.
+func withKeyID(fn func(key uint32) error) func(model.Sealed) error {
+	return func(v model.Sealed) error {
+		key, _ := v.Key()
+		return fn(key)
+	}
 }
 
 // Reseal implements rotation.Store. The answers in the journal are left: their accounts take

@@ -20,12 +20,6 @@ var tenantRequests = alsoAsOperator(slices.Concat(
 // An erasure reads the kept events once.
 func readsEvents(added size) int64 { return added.events }
 
-// Before a tenant's sealing keys are destroyed, the whole registry is searched for values that need them (I9).
-// That takes so long that the periodic check of the health can fall into each round.
-func readsEventsAndRegistry(added size) int64 {
-	return added.events + added.registry + readsReports(added)
-}
-
 // Each group compares its webhooks with the registry's.
 // It compares again if the registry changes meanwhile, which depends on the order of goroutines.
 func changesWebhook(added size) int64 { return added.webhooks * (3*(costShards+1) + 4) }
@@ -301,7 +295,8 @@ var leavingRequests = []request{
 	{as: tenantAdmin, line: "GET /v1/tenants/$tenant/users/ann/deletion"},
 	{as: tenantAdmin, line: "GET /v1/tenants/$tenant/users/ann/receipt"},
 	{as: tenantAdmin, line: "DELETE /v1/webhooks/hook", reads: changesWebhook},
-	{as: operator, line: "DELETE /v1/tenants/$tenant", finishes: true, reads: readsEventsAndRegistry},
+	// It takes so long that the periodic check of the health can fall into each round.
+	{as: operator, line: "DELETE /v1/tenants/$tenant", finishes: true, reads: readsReportsAndEvents},
 	{as: operator, line: "GET /v1/tenants/$tenant/deletion"},
 	{as: operator, line: "GET /v1/tenants/$tenant/receipt"},
 }

@@ -11,6 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/grantd/grantd/envelope/rotation"
 	"github.com/grantd/grantd/internal/connect"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/node"
@@ -38,6 +39,10 @@ func TestIndexesMissNothingOnAnyNode(t *testing.T) {
 			for _, tenant := range tenants {
 				addOneOfEach(c, at, tenant, name)
 			}
+			sealed, err := c.Core(at).Sealer.Seal(t.Context(), model.Label{Tenant: "stays", Field: model.FieldAPIKey}, model.NewSecret(name))
+			c.Must(err)
+			_, err = c.Core(at).Member.KV().Put(t.Context(), "of-a-newer-version/"+name, 0, sealed)
+			c.Must(err)
 		}
 		compare := func(when string) {
 			c.Settle()
@@ -47,6 +52,8 @@ func TestIndexesMissNothingOnAnyNode(t *testing.T) {
 				for _, tenant := range tenants {
 					compareWithScans(c, at, tenant, when)
 				}
+				compareSealedCounts(c, at, "stays", when)
+				compareSealedCounts(c, at, model.SystemTenant, when)
 			}
 		}
 		add(leader, "first")
@@ -124,6 +131,22 @@ func compareWithScans(c *nodetest.Cluster, at, tenant, when string) {
 		if !reflect.DeepEqual(found[0], found[1]) {
 			c.T.Errorf("%s, %s finds the %s %v for %s, and a scan finds %v", when, at, kind, found[0], tenant, found[1])
 		}
+	}
+}
+
+// compareSealedCounts compares the count for one tenant with that for all tenants, which reads every record. A deletion
+// would destroy a key that a missed value needs (I9).
+func compareSealedCounts(c *nodetest.Cluster, at, tenant, when string) {
+	c.T.Helper()
+	core, ctx := c.Core(at), nodetest.Within(c.T, time.Minute)
+	keys, err := core.Sealer.Keys(ctx, tenant)
+	c.Must(err)
+	ids := []uint32{keys[0].ID}
+	indexed, errIndex := core.Rotation.Count(ctx, rotation.Query{Tenant: tenant, Keys: ids})
+	scanned, errScan := core.Rotation.Count(ctx, rotation.Query{Keys: ids})
+	c.Must(errors.Join(errIndex, errScan))
+	if !reflect.DeepEqual(indexed, scanned) || scanned.Led[0]+scanned.Copies[0] == 0 {
+		c.T.Errorf("%s, %s counts %+v for %s, and a scan counts %+v", when, at, indexed, tenant, scanned)
 	}
 }
 
