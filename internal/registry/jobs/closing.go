@@ -2,7 +2,8 @@ package jobs
 
 import (
 	"errors"
-	"maps"
+	"sync"
+	"sync/atomic"
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/access"
@@ -10,17 +11,7 @@ import (
 
 // IsClosing reports whether a tenant is being deleted, as far as this node knows. Its API keys and
 // tokens are refused from then on, although the deletion reaches them one by one.
-func (st *Store) IsClosing(tenant string) bool {
-	_, ok := st.closingTenants()[tenant]
-	return ok
-}
-
-func (st *Store) closingTenants() map[string]struct{} {
-	if all := st.closing.Load(); all != nil {
-		return *all
-	}
-	return nil
-}
+func (st *Store) IsClosing(tenant string) bool { return st.closing.has(tenant) }
 
 func (st *Store) rememberDeletion(tenant string, value []byte, rev uint64) error {
 	closing := false
@@ -31,38 +22,45 @@ func (st *Store) rememberDeletion(tenant string, value []byte, rev uint64) error
 		}
 		closing = j.Stage != StageDone
 	}
-	if closing == st.IsClosing(tenant) {
-		return nil
-	}
-	all := make(map[string]struct{})
-	maps.Copy(all, st.closingTenants())
-	delete(all, tenant)
-	if closing {
-		all[tenant] = struct{}{}
-	}
-	st.closing.Store(&all)
+	st.closing.set(tenant, closing)
 	return nil
 }
 
 // IsUserClosing is [Store.IsClosing] for the deletion of a user.
 func (st *Store) IsUserClosing(tenant, user string) bool {
-	if user == "" || st.closingUserCount.Load() == 0 {
-		return false
-	}
-	_, ok := st.closingUsers.Load(tenant + "/" + user)
-	return ok
+	return user != "" && !st.closingUsers.isEmpty() && st.closingUsers.has(tenant+"/"+user)
 }
 
 // rememberUserDeletion need not read the record, because a deletion that is done has another key.
 func (st *Store) rememberUserDeletion(name string, _ []byte, rev uint64) error {
-	if rev == 0 {
-		if _, wasKnown := st.closingUsers.LoadAndDelete(name); wasKnown {
-			st.closingUserCount.Add(-1)
-		}
-	} else if _, wasKnown := st.closingUsers.LoadOrStore(name, nil); !wasKnown {
-		st.closingUserCount.Add(1)
-	}
+	st.closingUsers.set(name, rev != 0)
 	return nil
+}
+
+// nameSet is a set that one goroutine at a time changes, and that is read without a lock. The zero value is empty.
+type nameSet struct {
+	names sync.Map
+	count atomic.Int64 // It spares most token reads a search.
+}
+
+func (s *nameSet) isEmpty() bool { return s.count.Load() == 0 }
+
+func (s *nameSet) has(name string) bool {
+	if s.isEmpty() {
+		return false
+	}
+	_, ok := s.names.Load(name)
+	return ok
+}
+
+func (s *nameSet) set(name string, isMember bool) {
+	if !isMember {
+		if _, wasMember := s.names.LoadAndDelete(name); wasMember {
+			s.count.Add(-1)
+		}
+	} else if _, wasMember := s.names.LoadOrStore(name, nil); !wasMember {
+		s.count.Add(1)
+	}
 }
 
 // Admits reports whether the tenant and the user of a key or a session still exist. Sessions are not stored, so

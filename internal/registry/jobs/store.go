@@ -5,8 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
@@ -20,10 +18,9 @@ type Store struct {
 	Records
 	cache   *registry.Cache
 	signing *signing.Store
-	closing atomic.Pointer[map[string]struct{}] // tenants that are being deleted; nil: none
-	// closingUsers has "tenant/user" for each user who is being deleted. Their count spares most token reads a search.
-	closingUsers     sync.Map
-	closingUserCount atomic.Int64
+
+	closing      nameSet // tenants that are being deleted
+	closingUsers nameSet // "tenant/user" for each user who is being deleted
 
 	// indexes find the few jobs that need work among the many that are done, by the prefix of their keys.
 	indexes         map[string]*index.Index
