@@ -48,7 +48,10 @@ func (s *System) candidateQueries(ctx context.Context, v *model.Revocation, whic
 		return nil
 	}
 	grant := &v.Account
-	in := s.integration(grant.Integration)
+	in, err := s.integrations.IntegrationAt(grant.Integration, grant.UpdatedAt) // Others may use the client of a deleted one.
+	if err != nil {
+		in = s.integration(grant.Integration)
+	}
 	q := model.GrantQuery{But: grant.Ref, AtMost: 1, Candidates: which}
 	q.Candidates.Server = hosts.GrantServer(&in.Entry, grant.Variables)
 	// A replaced grant is also kept for an account of the same person that has other tokens.

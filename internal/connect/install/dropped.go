@@ -3,6 +3,7 @@ package install
 import (
 	"context"
 	"errors"
+	"time"
 
 	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/connect/records"
@@ -90,14 +91,24 @@ func (rc *Receiver) abandon(ctx context.Context, id string, r *record, reason st
 	return rc.cfg.Intake.Abandon(ctx, rc.store.describe(ctx, id, r), reason)
 }
 
+// maxSinceDeletion is for how long after an integration's deletion its installs are revoked. The retries of a later
+// revocation could outlast the copy of the integration, and reach the server of a new one with the same id.
+const maxSinceDeletion = time.Hour
+
 // discard hands the grant of an expired install over to be revoked, if that is known to do no harm (I9), and abandons it
 // otherwise. The revocation itself spares a grant that an account holds, which it can recognise only by the grant's id.
 func (rc *Receiver) discard(ctx context.Context, id string, r *record) error {
-	in, exists := rc.store.cfg.Integrations.Integration(r.Integration)
-	switch {
-	case len(r.Tokens) == 0:
+	if len(r.Tokens) == 0 {
 		return nil
-	case !exists || in.CreatedAt.After(r.CreatedAt):
+	}
+	// The revocation will use this integration, so it must be the one that obtained the grant.
+	in, err := rc.store.cfg.Integrations.IntegrationAt(r.Integration, time.Now())
+	switch {
+	case errors.Is(err, model.ErrNotFound):
+		return rc.abandon(ctx, id, r, intake.ReasonNotKept)
+	case err != nil:
+		return err
+	case in.CreatedAt.After(r.CreatedAt), !in.DeletedAt.IsZero() && time.Since(in.DeletedAt) > maxSinceDeletion:
 		return rc.abandon(ctx, id, r, intake.ReasonNotKept)
 	case !in.Entry.MarketplaceRevokesUnclaimed:
 		return rc.abandon(ctx, id, r, intake.ReasonMayUninstall)

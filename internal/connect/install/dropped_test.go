@@ -26,7 +26,8 @@ func (n *node) listed(t *testing.T) int {
 func TestAnUnrevokedInstallCountsOnceWheneverANodeIsKilled(t *testing.T) {
 	for name, happens := range map[string]func(*testing.T, *node){
 		"the entry forbids the revocation": func(_ *testing.T, n *node) { n.in.Entry.MarketplaceRevokesUnclaimed = false },
-		"the integration is deleted":       func(_ *testing.T, n *node) { n.in.ID = "gone" },
+		"the integration is gone":          func(_ *testing.T, n *node) { n.in.ID = "gone" },
+		"it was deleted hours ago":         func(_ *testing.T, n *node) { n.in.DeletedAt = time.Now().Add(-2 * time.Hour) },
 		"another install has its grant":    func(t *testing.T, n *node) { n.arrive(t.Context(), "acme/2") },
 		"its record expires unsettled": func(t *testing.T, n *node) {
 			time.Sleep(2 * model.RevocationRetryPeriod)

@@ -65,6 +65,13 @@ func (w *world) GrantKey(context.Context) (model.Secret, error)         { return
 
 func (w *world) EnsureGrantKey(ctx context.Context) (model.Secret, error) { return w.GrantKey(ctx) }
 
+func (w *world) IntegrationAt(id string, _ time.Time) (*integration.Integration, error) {
+	if id != w.in.ID {
+		return nil, model.ErrNotFound
+	}
+	return &w.in, nil
+}
+
 var errKilled = errors.New("the node was killed")
 
 // node is one process. It is killed right after its last effect on the world, before it learns the outcome.

@@ -11,16 +11,25 @@ import (
 	"github.com/grantd/grantd/internal/connect/intake"
 	"github.com/grantd/grantd/internal/connect/records"
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/providers/integration"
 	"github.com/grantd/grantd/internal/registry/index"
 	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/internal/util/time/clock"
 )
 
+// Integrations looks up integrations.
+type Integrations interface {
+	connect.Integrations
+	// IntegrationAt returns the last integration that had an id at some time, even if it was deleted since, or fails
+	// with model.ErrNotFound.
+	IntegrationAt(id string, at time.Time) (*integration.Integration, error)
+}
+
 // StoreConfig is what a Store is made of.
 type StoreConfig struct {
 	KV           records.KV
 	Sealer       records.Sealer
-	Integrations connect.Integrations
+	Integrations Integrations
 	// Revocations returns the times of the mass revocations.
 	Revocations func() (jobs.Revocations, error)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/node/nodetest"
+	"github.com/grantd/grantd/internal/providers/integration"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -409,4 +410,47 @@ func TestARestoredCopyHasTheInstallsAndAsksTheProviderNothing(t *testing.T) {
 			t.Errorf("%d exchanges, revoked: %v", exchanges, revoked)
 		}
 	})
+}
+
+func TestTheInstallsOfADeletedIntegrationAreRevoked(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		settings string
+		// after runs right after the deletion, with what the integration was.
+		after func(*listing, integration.Spec)
+		want  []string
+	}{
+		"the entry allows it":  {settings: revokesExpired, want: []string{"acme"}},
+		"the entry forbids it": {},
+		"another client has taken the id": {settings: revokesExpired, after: func(r *listing, spec integration.Spec) {
+			spec.ClientID = "another"
+			r.Integrate("market", spec)
+		}},
+		"an account of the same client may have the grant": {settings: revokesExpired, after: func(r *listing, spec integration.Spec) {
+			r.Integrate("twin", spec)
+			_, _, err := r.Core(r.at).Accounts().Import(r.T.Context(), model.Import{
+				Ref: model.Ref{Tenant: "acme", ID: "twin"}, Integration: "twin", ExpiresAt: time.Now().Add(24 * time.Hour),
+				Credential: model.OAuthGrant{AccessToken: model.NewSecret("imported-access"), RefreshToken: model.NewSecret("imported-refresh")},
+			})
+			r.Must(err)
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withMarket(t, 1, c.settings, func(t *testing.T, r *listing) {
+				r.browser().install("code=acme.1")
+				time.Sleep(time.Second)
+				integrations := r.Core(r.at).Registry.Integrations
+				in, _ := integrations.Integration("market")
+				r.Must(integrations.DeleteIntegration(t.Context(), "market"))
+				if c.after != nil {
+					c.after(r, in.Spec)
+				}
+				time.Sleep(5 * time.Minute)
+				grants, _ := r.storedGrants()
+				if _, revoked := r.market.seen(t); !slices.Equal(revoked, c.want) || grants > 0 {
+					t.Errorf("revoked: %v; %d grants remain", revoked, grants)
+				}
+			})
+		})
+	}
 }
