@@ -8,8 +8,8 @@ import (
 	"github.com/grantd/grantd/internal/model"
 )
 
-// An application reports that the provider has revoked a grant. The provider is not asked, and nothing is
-// revoked there. [model.RevocationNotice.Judge] has the rules.
+// An application reports that the provider has revoked a grant. Nothing is revoked there.
+// [model.RevocationNotice.Judge] has the rules. The provider is asked only if they may have spared a revoked grant.
 
 // NoteRevoked implements model.AccountOperations. The account's actor decides, so that no import can come
 // between the decision and its commit.
@@ -23,6 +23,10 @@ func (s *System) NoteRevoked(ctx context.Context, ref model.Ref, n model.Revocat
 		if a.rec.HoldsRefusedCredential() && a.rec.Reason != model.ReasonOutcomeLost { // The notice can only rule out a retry.
 			got = model.NoticeInactive
 		}
+		isSpared := got == model.NoticeNewer || got == model.NoticeAgeUnknown
+		if err == nil && isSpared && hasUntestedConsent(a.rec) {
+			_, err = a.checkGrant()
+		}
 		if err != nil || !revoked {
 			return err
 		}
@@ -35,4 +39,10 @@ func (s *System) NoteRevoked(ctx context.Context, ref model.Ref, n model.Revocat
 		return "", err
 	}
 	return got, nil
+}
+
+// hasUntestedConsent reports whether an account still has the tokens of a consent. It was connected when that was
+// confirmed or claimed, which can be days after the consent, and so after an uninstall.
+func hasUntestedConsent(a *model.Account) bool {
+	return a.Kind == model.KindOAuth2 && a.Credential.Authorised && a.Credential.LastRefreshAt.IsZero()
 }

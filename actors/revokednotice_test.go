@@ -210,3 +210,43 @@ func TestTheReasonOfANoticeLosesItsMarkup(t *testing.T) {
 		}
 	})
 }
+
+// An account is connected at its confirmation, so an uninstall can come between that and the consent.
+func TestANoticeFromBeforeAConfirmationIsChecked(t *testing.T) {
+	for name, c := range map[string]struct {
+		before                 time.Duration
+		isRemoved, isRefreshed bool
+		want                   model.NoticeResult
+		state                  model.State
+		requests               int64
+	}{
+		"the uninstall followed the consent": {before: time.Minute, isRemoved: true, want: model.NoticeNewer, state: model.StateNeedsReauth, requests: 1},
+		"it came just before the claim":      {before: time.Second, isRemoved: true, want: model.NoticeAgeUnknown, state: model.StateNeedsReauth, requests: 1},
+		"the consent followed the uninstall": {before: time.Minute, want: model.NoticeNewer, state: model.StateActive, requests: 1},
+		"a refresh has worked since":         {before: time.Minute, isRefreshed: true, want: model.NoticeNewer, state: model.StateActive},
+	} {
+		t.Run(name, func(t *testing.T) {
+			bubble(t, func(t *testing.T, r *rig) {
+				a := installApp(r, true)
+				time.Sleep(2 * time.Minute)
+				occurred, tok := time.Now().Add(-c.before), r.newGrant()
+				r.mustImport(model.Import{
+					Ref: a.ref, Integration: "demo", Reauthorise: true, ExpiresAt: time.Now().Add(time.Hour),
+					Credential: model.OAuthGrant{AccessToken: tok.AccessToken, RefreshToken: tok.RefreshToken},
+				})
+				if c.isRefreshed {
+					if _, err := r.system.Refresh(t.Context(), a.ref, nil); err != nil {
+						t.Fatal(err)
+					}
+				}
+				a.isRemoved.Store(c.isRemoved)
+				a.requests.Store(0)
+				got := r.notice(a.ref, occurred)
+				time.Sleep(10 * time.Second)
+				if state := r.get(a.ref).State; got != c.want || state != c.state || a.requests.Load() != c.requests {
+					t.Errorf("the result is %s, and the account is %s after %d requests", got, state, a.requests.Load())
+				}
+			})
+		})
+	}
+}
