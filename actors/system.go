@@ -243,6 +243,7 @@ func New(c Config) (*System, error) {
 		Policy: &s.policy, Store: c.Integrations, Load: &s.load, Started: s.started,
 		Shares: s.shares, Go: s.markIntegration, Sample: s.findCustomers, Compare: s.compareWith, Accounts: s.countAccounts,
 	}
+	s.firstRefreshes.OwnRate = func(perSecond float64) float64 { return s.shares().OfRate(perSecond) }
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.incidents = incident.New(c.Integrations, refusedAccounts{s}, s.log)
 	s.narrowGuard = narrow.NewGuard(c.Integrations, s.markIntegration)

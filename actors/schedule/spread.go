@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/providers/catalog"
 	"github.com/grantd/grantd/internal/util/time/instant"
 )
 
@@ -68,10 +69,15 @@ func (m Moments) within(first, last, at time.Time) time.Time {
 // same time. Their first refreshes are spread, so that neither the provider nor the node gets them all at
 // once. Those that are overdue wait for their turn, and those that would come in a burst are brought forward.
 // A caller who asks for a token does not wait for this.
+//
+// Overdue refreshes are begun in order of time, so a backlog at a provider's limit would delay the accounts that
+// work. Accounts without a valid token therefore have slower turns of their own, which use only a part of the limit.
 
 const (
 	// firstRefreshPause is the time between two overdue first refreshes of an integration on a node.
 	firstRefreshPause = 20 * time.Millisecond
+	// expiredShare is the part of a provider's limit that first refreshes of accounts without a valid token use.
+	expiredShare = 0.25
 	// firstRefreshBurst is how many more first refreshes a second must have than an earlier one, for the next
 	// to move there. So a small import, or one whose tokens expire evenly, keeps its times.
 	firstRefreshBurst = int(time.Second / firstRefreshPause)
@@ -83,9 +89,13 @@ const (
 
 // FirstRefreshes chooses the times of the first refreshes of imported accounts.
 type FirstRefreshes struct {
-	mu      sync.Mutex
-	next    map[string]time.Time // the next free turn, by integration
-	seconds []secondCount        // by Unix time, modulo countedSeconds
+	// OwnRate returns this node's part of a rate that applies to the cluster; nil: all of it. It does not block.
+	OwnRate func(perSecond float64) float64
+
+	mu          sync.Mutex
+	next        map[string]time.Time // the next free turn, by integration
+	nextLimited map[string]time.Time // the same for the slower turns
+	seconds     []secondCount        // by Unix time, modulo countedSeconds
 }
 
 // secondCount is how many first refreshes were scheduled for one second.
@@ -96,12 +106,53 @@ type secondCount struct {
 
 // PlanFirst moves the usual entry of an account that was imported or adopted together with many others.
 func (p *Planner) PlanFirst(a *model.Account, others *FirstRefreshes) {
-	if !a.Schedule.NextRefreshAt.IsZero() && a.Renews() {
-		at := others.place(a.Integration, p.Moments.Shard, a.Schedule.NextRefreshAt, p.Now)
-		if !p.Window(a).IsEarly(at) {
-			a.Schedule.NextRefreshAt = at
-		}
+	if a.Schedule.NextRefreshAt.IsZero() || !a.Renews() {
+		return
 	}
+	var at time.Time
+	if pause := others.limitedPause(p.Integration.Entry.RateLimit); pause > firstRefreshPause && p.canWait(a) {
+		at = others.takeLimitedTurn(a.Integration, pause, p.Now)
+		at = keepAlive(at, p.Now, p.Integration.Entry.RefreshTokenIdle)
+		at = keepAlive(at, p.Now, a.Credential.RefreshExpiresAt.Sub(p.Now))
+	} else {
+		at = others.place(a.Integration, p.Moments.Shard, a.Schedule.NextRefreshAt, p.Now)
+	}
+	if !p.Window(a).IsEarly(at) {
+		a.Schedule.NextRefreshAt = at
+	}
+}
+
+// canWait reports whether an account has no token to lose by a late first refresh, and no check that needs one.
+func (p *Planner) canWait(a *model.Account) bool {
+	return !a.CanServe(0, p.Now) && !a.Schedule.GrantCheck.IsPending()
+}
+
+// limitedPause returns the time between two of the slower turns, or 0 if the provider has no limit. A limit on
+// concurrent requests counts as if each took a second.
+func (f *FirstRefreshes) limitedPause(limit catalog.RateLimit) time.Duration {
+	perSecond := limit.RequestsPerSecond
+	if n := float64(limit.Concurrency); n > 0 && (perSecond <= 0 || n < perSecond) {
+		perSecond = n
+	}
+	if perSecond <= 0 {
+		return 0
+	}
+	if f.OwnRate != nil {
+		perSecond = f.OwnRate(perSecond)
+	}
+	return time.Duration(min(float64(time.Second)/(perSecond*expiredShare), float64(24*time.Hour)))
+}
+
+// takeLimitedTurn returns the next of an integration's slower turns.
+func (f *FirstRefreshes) takeLimitedTurn(integration string, pause time.Duration, now time.Time) time.Time {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.nextLimited == nil {
+		f.nextLimited = make(map[string]time.Time)
+	}
+	turn := instant.Max(f.nextLimited[integration], now)
+	f.nextLimited[integration] = turn.Add(pause)
+	return turn
 }
 
 // place returns the time of the first refresh of an account in a shard, if it alone would be refreshed at due.
@@ -124,6 +175,7 @@ func (f *FirstRefreshes) Forget(integration string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	delete(f.next, integration)
+	delete(f.nextLimited, integration)
 }
 
 // avoidBurst draws an earlier time, and returns it if its second has far fewer refreshes than that of due.

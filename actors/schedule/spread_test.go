@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/providers/catalog"
 	"github.com/grantd/grantd/internal/providers/integration"
 )
 
@@ -48,6 +49,39 @@ func TestCrowdsOfFirstRefreshesAreBroughtForward(t *testing.T) {
 			}
 			if most := slices.Max(slices.Collect(maps.Values(inSecond))); moved > c.mostMoved || most > c.mostInSecond {
 				t.Errorf("%d refreshes were moved, and a second has %d; want at most %d and %d", moved, most, c.mostMoved, c.mostInSecond)
+			}
+		})
+	}
+}
+
+func TestExpiredImportsUseAPartOfTheLimit(t *testing.T) {
+	now := time.Date(2026, 5, 1, 12, 0, 0, 0, time.UTC)
+	slow := catalog.RateLimit{RequestsPerSecond: 2}
+	for name, c := range map[string]struct {
+		limit      catalog.RateLimit
+		credential model.SealedCredential
+		ownRate    func(float64) float64
+		want       time.Duration // until the turn that follows 100 others
+	}{
+		"no limit":           {want: 2 * time.Second},
+		"a generous limit":   {limit: catalog.RateLimit{RequestsPerSecond: 1000}, want: 2 * time.Second},
+		"a low rate":         {limit: slow, want: 200 * time.Second},
+		"one of two nodes":   {limit: slow, ownRate: func(r float64) float64 { return r / 2 }, want: 400 * time.Second},
+		"a low concurrency":  {limit: catalog.RateLimit{RequestsPerSecond: 1000, Concurrency: 4}, want: 100 * time.Second},
+		"valid tokens":       {limit: slow, credential: model.SealedCredential{AccessToken: model.Sealed("sealed"), ExpiresAt: now.Add(time.Minute)}, want: 2 * time.Second},
+		"grants expire soon": {limit: slow, credential: model.SealedCredential{RefreshExpiresAt: now.Add(100 * time.Second)}, want: 80 * time.Second},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := FirstRefreshes{OwnRate: c.ownRate}
+			p := Planner{Integration: &integration.Integration{Entry: catalog.Provider{RateLimit: c.limit}}, Now: now}
+			a := &model.Account{Kind: model.KindOAuth2, Integration: "crm", State: model.StateActive, Credential: c.credential}
+			a.Credential.RefreshToken = model.Sealed("sealed")
+			for range 101 {
+				a.Schedule.NextRefreshAt = now
+				p.PlanFirst(a, &f)
+			}
+			if got := a.Schedule.NextRefreshAt.Sub(now); got != c.want {
+				t.Errorf("the last turn is in %v, want %v", got, c.want)
 			}
 		})
 	}
