@@ -66,7 +66,7 @@ machine, and it writes only the rest.`,
 			o.table.from.registerAddress(fs, "connect to the other system's")
 			fs.StringVar(&o.table.from.query, "query", "", "`SELECT` statement that returns the tokens in the database, as for grantd import")
 			o.table.file.registerColumns(fs)
-			fs.StringVar(&o.update, "update", "", "`statement` in SQL that writes one account's tokens to the database, such as UPDATE tokens SET access = {access_token}, refresh = {refresh_token} WHERE tenant = {tenant} AND provider = {integration}. The statement must match only that account's row. Further placeholders are {id}, {user}, {expires_at}, {scopes}, {api_key}, {username} and {password}")
+			fs.StringVar(&o.update, "update", "", "`statement` in SQL that writes one account's tokens to the database, such as UPDATE tokens SET access = {access_token}, refresh = {refresh_token} WHERE tenant = {tenant} AND provider = {integration}. The statement must match only that account's row. Further placeholders are {id}, {user}, {expires_at}, {scopes}, {api_key}, {username}, {password}, {values}, {variables}, {facts} and {secrets}")
 			fs.BoolVar(&o.dryRun, "dry-run", false, "try the delivery and undo it, list the accounts, and change nothing")
 			fs.BoolVar(&o.again, "again", false, "if grantd cannot tell whether an earlier hand-back has delivered some tokens, write them")
 			fs.BoolVar(&o.delivered, "delivered", false, "if grantd cannot tell whether an earlier hand-back has delivered some tokens, record that it has. With --query, also accept rows that have tokens of their own, and do not write them")
