@@ -60,6 +60,9 @@ func (o *bucketOptions) backUp(ctx context.Context, in *command.Input, c *client
 		return err
 	}
 	fmt.Fprintf(in.Stderr, "Backup of %s: %d accounts, %s, complete. %s were new at the address.\n", output.Time(wire.At(m.EndedAt)), m.Accounts(), megabytes(m.Size()), megabytes(w.Sent()))
+	if w.Repaired() > 0 {
+		fmt.Fprintf(in.Stderr, "Damaged chunks that were replaced: %d. Look for more with grantd backup verify.\n", w.Repaired())
+	}
 	fmt.Fprintln(in.Stdout, w.Address())
 	return nil
 }

@@ -2,6 +2,7 @@ package bucket_test
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -224,5 +225,63 @@ func TestAFolderThatHasLostItsMountGetsNoBackup(t *testing.T) {
 		if problem := s.Stats().LastError; made == step.fails || strings.Contains(problem, "mount that again") != step.fails {
 			t.Errorf("%s: a backup was made: %v, and the problem is %q", step.what, made, problem)
 		}
+	}
+}
+
+func TestTheNextBackupReplacesADamagedChunk(t *testing.T) {
+	dir, c := t.TempDir(), newCluster(t, "a")
+	store := openFolder(t, dir)
+	first, err := c.backUp(store)
+	if err != nil {
+		t.Fatal(err)
+	}
+	files, _ := filepath.Glob(filepath.Join(dir, "chunks", "*"))
+	leave(t, files[0], 0)
+	c.backUps(store, 1)
+	if err := verify(t, store); err != nil {
+		t.Errorf("the new backup: %v", err)
+	}
+	older, err := bucket.Open(t.Context(), bucket.Config{Address: first.Address()})
+	if err == nil {
+		err = verify(t, older)
+	}
+	if err != nil {
+		t.Errorf("the older backup: %v", err)
+	}
+}
+
+func TestALargeBackupChecksAPartOfItsChunks(t *testing.T) {
+	dir := t.TempDir()
+	store := openFolder(t, dir)
+	large := make([]byte, 16<<20) // It uses up what every backup checks.
+	contents := [][]byte{large}
+	for i := range 64 {
+		contents = append(contents, fmt.Append(nil, i))
+	}
+	write := func() int {
+		w, err := store.Write(t.Context(), func(ctx context.Context, w *bucket.Writer) (err error) {
+			for _, content := range contents {
+				err = errors.Join(err, w.Chunk(ctx, backup.Chunk{SHA256: sha256.Sum256(content), Size: len(content)}, content))
+			}
+			return err
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return w.Repaired()
+	}
+	write()
+	for _, content := range contents[1:] {
+		leave(t, filepath.Join(dir, "chunks", backup.Sum(sha256.Sum256(content)).String()), 0)
+	}
+	repaired := write()
+	if repaired > 16 {
+		t.Errorf("one backup has read %d of 64 chunks", repaired)
+	}
+	for backups := 0; repaired < 64 && backups < 1000; backups++ {
+		repaired += write()
+	}
+	if repaired != 64 {
+		t.Errorf("%d of 64 chunks were repaired", repaired)
 	}
 }

@@ -7,9 +7,17 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"time"
 
 	"github.com/grantd/grantd/internal/operations/backup"
+)
+
+// A backup reads back the chunks that it reuses: all of them up to checkedBytes, and then one in checkedShare. Those are
+// chosen at random, so that no node needs to remember which are next.
+const (
+	checkedBytes = 16 << 20
+	checkedShare = 16
 )
 
 // Writer writes one backup. It implements [backup.Sink].
@@ -18,8 +26,12 @@ type Writer struct {
 	lock  *lock
 	// there are the chunks at the address.
 	there map[backup.Sum]object
-	name  string
-	sent  int64
+	// done are the chunks that this backup has already.
+	done     map[backup.Sum]bool
+	name     string
+	sent     int64
+	checked  int
+	repaired int
 }
 
 // Write lets fn write a backup, with the context that it gets. While fn runs, no chunk is
@@ -34,7 +46,7 @@ func (s *Store) Write(ctx context.Context, fn func(context.Context, *Writer) err
 	if err != nil {
 		return nil, err
 	}
-	w := &Writer{store: s, lock: l, there: there}
+	w := &Writer{store: s, lock: l, there: there, done: make(map[backup.Sum]bool)}
 	err = fn(ctx, w)
 	if err != nil && ctx.Err() != nil {
 		err = fmt.Errorf("%w: %w", context.Cause(ctx), err)
@@ -59,16 +71,36 @@ func (s *Store) chunks(ctx context.Context) (map[backup.Sum]object, error) {
 
 // Chunk implements [backup.Sink]. It sends nothing if the chunk is at the address, and can be read there.
 func (w *Writer) Chunk(ctx context.Context, c backup.Chunk, content []byte) error {
-	if o, ok := w.there[c.SHA256]; ok && !o.mayBeArchived {
+	if w.done[c.SHA256] {
 		return nil
 	}
-	packed := backup.Pack(content)
-	if _, err := w.store.put(ctx, chunks+c.SHA256.String(), packed); err != nil {
-		return err
+	if unusable := w.checkStored(ctx, c); unusable != nil {
+		packed := backup.Pack(content)
+		if _, err := w.store.put(ctx, chunks+c.SHA256.String(), packed); err != nil {
+			return err
+		}
+		w.sent += int64(len(packed))
+		if errors.Is(unusable, backup.ErrDamaged) {
+			w.repaired++
+		}
 	}
-	w.there[c.SHA256] = object{}
-	w.sent += int64(len(packed))
+	w.done[c.SHA256] = true
 	return nil
+}
+
+// checkStored returns why the backup cannot reuse a chunk at the address, or nil.
+func (w *Writer) checkStored(ctx context.Context, c backup.Chunk) error {
+	switch o, ok := w.there[c.SHA256]; {
+	case !ok:
+		return errAbsent
+	case o.mayBeArchived:
+		return errArchived
+	case w.checked >= checkedBytes && rand.N(checkedShare) > 0:
+		return nil
+	}
+	w.checked += c.Size
+	_, err := (&Reader{store: w.store}).Content(ctx, c)
+	return err
 }
 
 // Finish implements [backup.Sink]. The backup is named after the time at which it was made, or after
@@ -134,6 +166,9 @@ func (w *Writer) checkChunks(ctx context.Context, m *backup.Manifest) error {
 
 // Sent returns how many bytes were sent.
 func (w *Writer) Sent() int64 { return w.sent }
+
+// Repaired returns how many damaged chunks were replaced.
+func (w *Writer) Repaired() int { return w.repaired }
 
 // Address returns the address of the backup that was written.
 func (w *Writer) Address() Address { return w.store.address.Of(w.name) }

@@ -167,6 +167,9 @@ func (s *Schedule) once(ctx context.Context) error {
 	})
 	if w != nil {
 		s.note(func(f *Stats) { f.Sent += w.Sent() })
+		if w.Repaired() > 0 {
+			s.Logger.Warn("damaged chunks at backup.address were replaced; look for more with grantd backup verify", "chunks", w.Repaired())
+		}
 	}
 	if err != nil {
 		if !errors.Is(err, context.Canceled) {
