@@ -516,3 +516,31 @@ func TestCheckThatPackingOvertakesFindsNoFault(t *testing.T) {
 		}
 	})
 }
+
+func TestKeptBlocksAreUnpackedOnceTheirCopyIsReplaced(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := packedLog(t, func(*copiedLog) {})
+		original := l.stored(0)
+		unpack := func(want audit.Blocks, values int) {
+			t.Helper()
+			l.rewrite(true, 100)
+			blocks, err := audit.BlocksOf(l)
+			if _, faults := l.verify(); err != nil || blocks != want || len(l.stored(1)) != values || (len(faults) == 0) != (want == audit.NoBlocks) {
+				t.Fatalf("the log reports %v, and has %d values and the faults %v: %v", blocks, len(l.stored(1)), faults, err)
+			}
+			steps := len(l.copies[0].commands)
+			if l.rewrite(true, 100); len(l.copies[0].commands) != steps {
+				t.Fatal("unpacking goes on although nothing has changed")
+			}
+		}
+		for _, number := range []uint64{20, 40} {
+			l.damage(number, []int{1}, func(b []byte) []byte { return b[:100] })
+		}
+		unpack(audit.BlocksKept, 22)
+		l.damage(40, []int{1}, func([]byte) []byte { return original[40] })
+		unpack(audit.BlocksKept, 41)
+		addSigningKey(t, l.keys)
+		l.damage(20, []int{1}, func([]byte) []byte { return original[20] })
+		unpack(audit.NoBlocks, 60)
+	})
+}

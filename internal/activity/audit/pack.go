@@ -20,7 +20,7 @@ const packAfter = time.Hour
 // Packing says how far a log has been packed or unpacked. Each step of either changes it. It is stored beside the
 // [Head], like a [Removal].
 type Packing struct {
-	// Next is the first record that has not been looked at since Unpacks has changed.
+	// Next is the first record that has not been looked at since Unpacks has changed, or unpacking has begun again.
 	Unpacks bool   `json:"unpacks,omitempty"`
 	Next    uint64 `json:"next"`
 	// End is above the numbers of all blocks.

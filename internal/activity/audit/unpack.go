@@ -11,8 +11,11 @@ import (
 // reports whether there may be more to do.
 func (p *Packer) Unpack(ctx context.Context, group uint16, s Store) (more bool, err error) {
 	w, err := p.begin(group, s, true)
-	if err != nil || w.from >= w.packing.End {
+	if err != nil {
 		return false, err
+	}
+	if w.from >= w.packing.End {
+		return w.revisit(ctx)
 	}
 	page, err := s.AuditRecords(w.from, pageBytes)
 	if err != nil {
@@ -35,6 +38,27 @@ func (p *Packer) Unpack(ctx context.Context, group uint16, s Store) (more bool, 
 			w.records, w.packing.Kept = nil, page[0].Number
 		}
 	}
+	return true, w.commit(ctx)
+}
+
+// revisit starts unpacking from the beginning if the newest block that had to stay no longer has to, as after a damaged
+// copy was replaced. It writes nothing while that block must stay.
+func (w *rewrite) revisit(ctx context.Context) (more bool, err error) {
+	if w.packing.Kept == 0 || w.packing.Kept < w.head.First {
+		return false, nil
+	}
+	page, err := w.store.AuditRecords(w.packing.Kept, 0)
+	if err != nil || len(page) == 0 {
+		return false, err
+	}
+	w.from = w.head.First
+	if page[0].isBlock() {
+		if unpacked, err := w.unpack(ctx, page[0]); err != nil || !unpacked {
+			return false, err
+		}
+	}
+	w.records, w.packed, w.newSum = nil, nil, nil // That was a trial: older blocks come first.
+	w.packing.Next, w.packing.Kept = 0, 0
 	return true, w.commit(ctx)
 }
 
