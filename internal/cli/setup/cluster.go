@@ -1,6 +1,7 @@
 package setup
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -13,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/grantd/grantd/envelope/kms"
+	"github.com/grantd/grantd/internal/util/input/textfile"
 )
 
 // Node is a node of a new cluster.
@@ -34,16 +36,23 @@ type Cluster struct {
 	At        string // the folder on each machine to which its files are copied
 	DataDir   string
 	PublicURL string // empty: to be filled in
+
+	kmsKey string // the URI in kekURIFile; empty: the key-encryption key is kekFile
 }
 
 const (
 	adminKey = "admin.key"
 	kekFile  = "kek.json"
 	confFile = "grantd.yaml"
+	// kekURIFile is a shared file that the operator writes. It names a key in a KMS, which replaces kekFile.
+	kekURIFile = "kek.uri"
 )
 
 // Create makes the shared files that are missing, and the folders of nodes that have none.
 func (c *Cluster) Create() error {
+	if err := c.readKMSKey(); err != nil {
+		return err
+	}
 	if err := c.checkShared(); err != nil {
 		return err
 	}
@@ -64,6 +73,33 @@ func (c *Cluster) Create() error {
 	return nil
 }
 
+// readKMSKey sets kmsKey. It does not call the KMS, which only the nodes need to reach.
+func (c *Cluster) readKMSKey() error {
+	name := c.Shared.path(kekURIFile)
+	text, err := textfile.ReadFile(name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	c.kmsKey = strings.TrimSpace(string(text))
+	if c.kmsKey == "" || strings.HasPrefix(c.kmsKey, "file:") {
+		return fmt.Errorf("%w: %s must contain the URI of a key in a KMS; to use a key file, delete it, and put the key into %s", ErrUsage, name, c.Shared.path(kekFile))
+	}
+	if _, err := kms.OpenKEK(c.kmsKey, false); err != nil {
+		return fmt.Errorf("%w: %s: %w", ErrUsage, name, err)
+	}
+	return nil
+}
+
+// sharedFiles returns the names of the files that all nodes get.
+func (c *Cluster) sharedFiles() []string {
+	if c.kmsKey != "" {
+		return []string{adminKey, gossipKey, caCert}
+	}
+	return []string{kekFile, adminKey, gossipKey, caCert}
+}
+
 // checkShared refuses to make a shared key again after the folder of a node was written with it. Further
 // nodes would get other keys than the cluster has, and one with another admin key would replace the cluster's.
 func (c *Cluster) checkShared() error {
@@ -77,7 +113,7 @@ func (c *Cluster) checkShared() error {
 			continue
 		}
 		var missing []string
-		for _, name := range []string{kekFile, adminKey, gossipKey, caCert} {
+		for _, name := range c.sharedFiles() {
 			if has, err := exists(c.Shared.path(name)); err != nil {
 				return err
 			} else if !has {
@@ -124,7 +160,7 @@ func (c *Cluster) makeKeys() error {
 	if err := c.Shared.gossip(); err != nil {
 		return err
 	}
-	if err := c.MakeAdminKey(c.Shared.path(adminKey)); err != nil {
+	if err := c.MakeAdminKey(c.Shared.path(adminKey)); err != nil || c.kmsKey != "" {
 		return err
 	}
 	kek, err := filepath.Abs(c.Shared.path(kekFile))
@@ -146,7 +182,7 @@ func exists(path string) (bool, error) {
 // createNode writes the folder of a node. The configuration is last, so a folder that has one is whole.
 func (c *Cluster) createNode(folder string, n Node) error {
 	var files []file
-	for _, name := range []string{caCert, gossipKey, adminKey, kekFile, n.Name + ".pem", n.Name + "-key.pem"} {
+	for _, name := range append(c.sharedFiles(), n.Name+".pem", n.Name+"-key.pem") {
 		data, err := os.ReadFile(c.Shared.path(name))
 		if err != nil {
 			return err
@@ -192,7 +228,7 @@ auth:
   admin_key_file: %[14]s
 `, n.Name, strconv.Quote(c.DataDir), strconv.Quote(net.JoinHostPort(n.Host, apiPort)), public,
 		strconv.Quote(net.JoinHostPort(n.Host, gossipPort)), strconv.Quote(net.JoinHostPort(n.Host, rpcPort)), strings.Join(join, ", "), len(c.Nodes),
-		at(gossipKey), at(caCert), at(n.Name+".pem"), at(n.Name+"-key.pem"), strconv.Quote("file://"+path.Join(c.At, kekFile)), at(adminKey))
+		at(gossipKey), at(caCert), at(n.Name+".pem"), at(n.Name+"-key.pem"), strconv.Quote(cmp.Or(c.kmsKey, "file://"+path.Join(c.At, kekFile))), at(adminKey))
 }
 
 // Ports of each node.
