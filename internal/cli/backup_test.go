@@ -162,3 +162,26 @@ func TestARestoreFromAFolderOfBackupsReadsItsReceipts(t *testing.T) {
 		t.Errorf("the restore has not noticed a damaged receipt: %+v", r)
 	}
 }
+
+func TestARestoreTakesDeletionsFromANamedFolder(t *testing.T) {
+	whole, _ := smallBackup(t)
+	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(whole) }))
+	defer node.Close()
+	file, folder := filepath.Join(t.TempDir(), "old.grantd"), t.TempDir()
+	for _, to := range []string{file, folder} {
+		if r := grantd.Run(nil, "", "backup", to, "--addr", node.URL, "--key", clitest.Key); r.Code != command.ExitDone {
+			t.Fatalf("backup: %+v", r)
+		}
+	}
+	kek := "file://" + filepath.Join(t.TempDir(), "kek.json")
+	for deleted, want := range map[string]string{
+		folder:                "--kek", // The restore has come as far as the missing key.
+		filepath.Dir(file):    "--kek",
+		t.TempDir():           "no backup and no receipt of this cluster",
+		folder + "/misspelt/": "the folder does not exist",
+	} {
+		if r := grantd.Run(nil, "", "restore", file, "--deleted", deleted, "--kek", kek, "--data", t.TempDir()); !strings.Contains(r.Stderr, want) {
+			t.Errorf("%s: %+v", deleted, r)
+		}
+	}
+}

@@ -50,7 +50,7 @@ restore while the old cluster is running. When the old cluster is gone for good,
 		Flags: func(fs *pflag.FlagSet) {
 			fs.StringVar(&o.data, "data", localnode.ServeDataDir, "the new data `directory`, which must not contain a store yet")
 			fs.StringVar(&o.kek, "kek", "", "`URI` of the key-encryption key, as in seal.kek (default: kek.json in the old data directory that you restore from, or else in "+config.KeyFolder+")")
-			fs.Func("deleted", "`file` that proves that tenants were deleted or secrets withdrawn later, so that they stay so: a deletion receipt or a newer backup. Files in the same folder as the backup that you restore are found without this flag. Can be repeated", func(file string) error {
+			fs.Func("deleted", "`file` that proves that tenants were deleted or secrets withdrawn later, so that they stay so: a deletion receipt, a newer backup, or a folder or bucket that has them. Files in the same folder as the backup that you restore are found without this flag. Can be repeated", func(file string) error {
 				o.deleted = append(o.deleted, file)
 				return nil
 			})
@@ -80,7 +80,7 @@ restore while the old cluster is running. When the old cluster is gone for good,
 			if err != nil {
 				return fmt.Errorf("%s: %w", in.Arg(), err)
 			}
-			deleted, err := backup.Deletions(ctx, r.Manifest(), filepath.Dir(in.Arg()), o.deleted)
+			deleted, err := o.deletions(ctx, r, backup.Place{Folder: filepath.Dir(in.Arg())})
 			if err != nil {
 				return err
 			}
@@ -105,11 +105,33 @@ func (o *restoreOptions) fromBucket(ctx context.Context, in *command.Input) erro
 	if err != nil {
 		return err
 	}
-	deleted, err := backup.Deletions(ctx, r.Manifest(), r.Address().Folder, o.deleted, newer...)
+	deleted, err := o.deletions(ctx, r, backup.Place{Folder: r.Address().Folder, Backups: newer})
 	if err != nil {
 		return err
 	}
 	return o.restore(ctx, in, r.Address().String(), r, backup.RestoreConfig{Deleted: deleted})
+}
+
+// deletions returns what is known beside a backup, and at all that --deleted names.
+func (o *restoreOptions) deletions(ctx context.Context, of backup.Reader, beside backup.Place) (backup.Ended, error) {
+	var files []string
+	places := []backup.Place{beside}
+	for _, name := range o.deleted {
+		if !bucket.IsAddress(name) {
+			files = append(files, name)
+			continue
+		}
+		store, err := o.bucket.open(ctx, name)
+		if err != nil {
+			return backup.Ended{}, err
+		}
+		backups, err := store.Readers(ctx)
+		if err != nil {
+			return backup.Ended{}, err
+		}
+		places = append(places, backup.Place{Name: name, Folder: store.Address().Folder, Backups: backups})
+	}
+	return backup.Deletions(ctx, of.Manifest(), files, places...)
 }
 
 // fromNodes restores what the nodes have that are left.

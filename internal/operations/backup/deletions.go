@@ -31,7 +31,10 @@ var ErrUnknownSigner = errors.New("no backup here knows the key that has signed 
 // receiptStart matches how a receipt begins, and no other signed file.
 var receiptStart = regexp.MustCompile(`^\s*\{\s*"document":\s*\{\s*"tenant":\s*"[^"]*",\s*"(user|asked_at)"`)
 
-var errDamagedReceipt = errors.New("the receipt is damaged")
+var (
+	errDamagedReceipt   = errors.New("the receipt is damaged")
+	errNothingOfCluster = errors.New("no backup and no receipt of this cluster")
+)
 
 // Ended is what has to stay deleted or revoked after a restore.
 type Ended struct {
@@ -65,6 +68,38 @@ func (e *evidence) continues(m *Manifest) bool {
 	return e.by == m.PublicKey || slices.Contains(e.signers, m.PublicKey) && slices.Contains(e.signers, e.by)
 }
 
+// Place is a folder or an address at which backups and receipts are searched.
+type Place struct {
+	// Name is set if the operator has named the place. It must then have something of the cluster.
+	Name string
+	// Folder has files of backups and receipts; empty: there is none.
+	Folder string
+	// Backups are those that are stored as chunks.
+	Backups []Reader
+}
+
+// search returns the backups of a place that may be newer than of, its receipts, and the keys that have signed anything there.
+func (p Place) search(ctx context.Context, of *Manifest) (newer []candidate, receipts []evidence, signers []signature.Public, err error) {
+	files, receipts, err := searchFolder(ctx, of, p.Folder)
+	for _, r := range receipts {
+		signers = append(signers, r.by)
+	}
+	for _, b := range files {
+		signers = append(signers, b.manifest.PublicKey)
+		if b.manifest.EndedAt.After(of.EndedAt) {
+			newer = append(newer, b)
+		}
+	}
+	for _, r := range p.Backups {
+		m := r.Manifest()
+		signers = append(signers, m.PublicKey)
+		if p.Name == "" || m.EndedAt.After(of.EndedAt) { // The backup's own address has an order that needs no clock.
+			newer = append(newer, candidate{"of " + m.EndedAt.Format(time.RFC3339), m, func() (evidence, error) { return deletedIn(ctx, r) }})
+		}
+	}
+	return newer, receipts, signers, err
+}
+
 // candidate is a newer backup, which may be of another cluster.
 type candidate struct {
 	name     string
@@ -72,19 +107,22 @@ type candidate struct {
 	read     func() (evidence, error)
 }
 
-// Deletions returns what was deleted or revoked, and a backup may not know: that in the named files, that in a folder ("" is none),
-// and that in newer backups. The files are newer backups and deletion receipts. Named
-// ones must be of the backup's cluster; elsewhere, those of other clusters are skipped. A receipt that could be of
-// either is an [ErrUnknownSigner].
-func Deletions(ctx context.Context, of *Manifest, folder string, named []string, newer ...Reader) (Ended, error) {
+// Deletions returns what was deleted or revoked, and a backup may not know: that in the named files, and that at some
+// places. The files are newer backups and deletion receipts. Named ones must be of the backup's cluster; at a place,
+// those of other clusters are skipped. A receipt that could be of either is an [ErrUnknownSigner].
+func Deletions(ctx context.Context, of *Manifest, named []string, places ...Place) (Ended, error) {
 	all := Ended{secretsAsOf: of.EndedAt, signers: []signature.Public{of.PublicKey}}
-	backups, receipts, err := searchFolder(ctx, of, folder)
-	if err != nil {
-		return Ended{}, err
-	}
-	for _, r := range newer {
-		name := "of " + r.Manifest().EndedAt.Format(time.RFC3339)
-		backups = append(backups, candidate{name, r.Manifest(), func() (evidence, error) { return deletedIn(ctx, r) }})
+	var (
+		backups   []candidate
+		receipts  []evidence
+		signersAt = make([][]signature.Public, len(places))
+	)
+	for i, p := range places {
+		newer, found, signers, err := p.search(ctx, of)
+		if err != nil {
+			return Ended{}, err
+		}
+		backups, receipts, signersAt[i] = append(backups, newer...), append(receipts, found...), signers
 	}
 	slices.SortStableFunc(backups, func(a, b candidate) int { return a.manifest.EndedAt.Compare(b.manifest.EndedAt) })
 	newest, err := newestOfCluster(of, backups)
@@ -118,6 +156,12 @@ func Deletions(ctx context.Context, of *Manifest, folder string, named []string,
 				"name a newer backup with --deleted. Without one, move the receipt away, restore, and repeat the deletion", found.file, found.Customers[i], ErrUnknownSigner)
 		}
 	}
+	isOwn := func(key signature.Public) bool { return slices.Contains(all.signers, key) }
+	for i, p := range places {
+		if p.Name != "" && !slices.ContainsFunc(signersAt[i], isOwn) {
+			return Ended{}, fmt.Errorf("%s has %w; correct the name, or leave it out", p.Name, errNothingOfCluster)
+		}
+	}
 	return all, nil
 }
 
@@ -130,7 +174,7 @@ func (e *Ended) mayLack(d jobs.Deleted) bool {
 	return !slices.ContainsFunc(e.Customers, isSame)
 }
 
-// searchFolder returns the backups in a folder that are newer than of, and all receipts.
+// searchFolder returns the backups and the receipts in a folder. It fails at a damaged one that is newer than of.
 func searchFolder(ctx context.Context, of *Manifest, folder string) (backups []candidate, receipts []evidence, err error) {
 	if folder == "" {
 		return nil, nil, nil
@@ -149,7 +193,7 @@ func searchFolder(ctx context.Context, of *Manifest, folder string) (backups []c
 				found.file = name
 				receipts = append(receipts, found)
 			}
-		} else if err == nil && m.EndedAt.After(of.EndedAt) {
+		} else if err == nil {
 			backups = append(backups, candidate{name, m, read})
 		}
 		if isDamagedEvidence(e, err, of) {

@@ -188,10 +188,10 @@ func TestDeletedTenantDoesNotComeBack(t *testing.T) {
 	defer func() { must(t, f.Close()) }()
 	from, err := OpenFile(f)
 	must(t, err)
-	if _, err := Deletions(t.Context(), from.Manifest(), dir, []string{foreign}); !errors.Is(err, ErrForeign) {
+	if _, err := Deletions(t.Context(), from.Manifest(), []string{foreign}, Place{Folder: dir}); !errors.Is(err, ErrForeign) {
 		t.Errorf("a receipt of another cluster: %v", err)
 	}
-	deleted, err := Deletions(t.Context(), from.Manifest(), dir, nil)
+	deleted, err := Deletions(t.Context(), from.Manifest(), nil, Place{Folder: dir})
 	must(t, err)
 	disk := storagetest.NewDisk()
 	done, err := Restore(t.Context(), RestoreConfig{From: FromBackup(from), Dir: "/", FS: disk.FS(), KEK: kek, Deleted: deleted})
@@ -255,7 +255,7 @@ func TestDeletionsOutliveTheSigningKey(t *testing.T) {
 		"a bucket":        {bucket: []Reader{newer, foreign}, want: []string{"after", "before"}},
 		"another cluster": {bucket: []Reader{foreign}},
 	} {
-		ended, err := Deletions(ctx, old.Manifest(), c.folder, c.named, c.bucket...)
+		ended, err := Deletions(ctx, old.Manifest(), c.named, Place{Folder: c.folder, Backups: c.bucket})
 		var got []string
 		for _, d := range ended.Customers {
 			got = append(got, d.Tenant)
@@ -264,8 +264,24 @@ func TestDeletionsOutliveTheSigningKey(t *testing.T) {
 			t.Errorf("%s: deleted are %q, want %q: %v", name, got, c.want, err)
 		}
 	}
-	if _, err := Deletions(ctx, old.Manifest(), "", []string{filepath.Join(dir, "foreign")}); !errors.Is(err, ErrForeign) {
+	if _, err := Deletions(ctx, old.Manifest(), []string{filepath.Join(dir, "foreign")}); !errors.Is(err, ErrForeign) {
 		t.Errorf("a named backup of another cluster: %v", err)
+	}
+
+	for _, c := range []struct {
+		Place
+		deleted int
+		want    error
+	}{
+		{Place{Name: "a folder", Folder: dir}, 3, nil},
+		{Place{Name: "an address", Backups: []Reader{old, newer, foreign}}, 2, nil},
+		{Place{Name: "nothing newer", Backups: []Reader{old}}, 0, nil},
+		{Place{Name: "an empty folder", Folder: t.TempDir()}, 0, errNothingOfCluster},
+		{Place{Name: "another cluster's address", Backups: []Reader{foreign}}, 0, errNothingOfCluster},
+	} {
+		if ended, err := Deletions(ctx, old.Manifest(), nil, c.Place); !errors.Is(err, c.want) || len(ended.Customers) != c.deleted {
+			t.Errorf("%s: deleted are %v, and the error is %v", c.Name, ended.Customers, err)
+		}
 	}
 
 	// Without the newer backup, nothing shows whether the receipt's key is the cluster's.
@@ -280,7 +296,7 @@ func TestDeletionsOutliveTheSigningKey(t *testing.T) {
 		receipt, err := signature.SignJSON(key, signature.Deletion, wire.DeletionReceipt{Tenant: "last", DeletedAt: wire.At(c.deletedAt)})
 		must(t, err)
 		must(t, os.WriteFile(filepath.Join(alone, "last"), receipt, 0o600))
-		if ended, err := Deletions(ctx, old.Manifest(), alone, nil); !errors.Is(err, c.want) || len(ended.Customers) > 0 {
+		if ended, err := Deletions(ctx, old.Manifest(), nil, Place{Folder: alone}); !errors.Is(err, c.want) || len(ended.Customers) > 0 {
 			t.Errorf("%s: deleted are %v, and the error is %v", name, ended.Customers, err)
 		}
 	}
@@ -316,7 +332,7 @@ func TestNoDamagedFileBesideABackupIsSkippedInSilence(t *testing.T) {
 		written := time.Now().Add(-c.age)
 		must(t, os.WriteFile(filepath.Join(dir, name), c.content, 0o600))
 		must(t, os.Chtimes(filepath.Join(dir, name), written, written))
-		ended, err := Deletions(t.Context(), old.Manifest(), dir, nil)
+		ended, err := Deletions(t.Context(), old.Manifest(), nil, Place{Folder: dir})
 		if stops := err != nil; stops != c.stops || len(ended.Customers) != c.deleted {
 			t.Errorf("%s: deleted are %v, and the error is %v", name, ended.Customers, err)
 		}

@@ -223,6 +223,18 @@ func (r *Reader) Newer(ctx context.Context) (newer []backup.Reader, unreadable e
 	return newer, unreadable
 }
 
+// Readers returns readers of the backup that the address names, or of all backups, as [Reader.Newer] does.
+func (s *Store) Readers(ctx context.Context) ([]backup.Reader, error) {
+	if s.address.Backup == "" {
+		return (&Reader{store: s}).Newer(ctx)
+	}
+	r, err := s.Open(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return []backup.Reader{r}, nil
+}
+
 func (s *Store) manifest(ctx context.Context, name string) (*backup.Manifest, error) {
 	file := manifests + name + manifestSuffix
 	text, err := s.get(ctx, file, maxManifest)
