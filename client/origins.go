@@ -25,8 +25,7 @@ func (t *Transport) checkOrigin(req *http.Request) error {
 		return err
 	}
 	if len(known)+len(t.BaseURLs) == 0 {
-		t.Source.firstOrigin.CompareAndSwap(nil, &origin)
-		known = []string{*t.Source.firstOrigin.Load()}
+		return ownError(CodeNoAPIBaseURL, "the address of this account's API is not known; set Transport.BaseURLs")
 	}
 	if slices.ContainsFunc(known, hasOrigin) {
 		return nil

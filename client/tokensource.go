@@ -67,8 +67,6 @@ type TokenSource struct {
 	// withDetails returns a second source of the same token, from which a [Transport] learns the API's addresses. It is
 	// nil for the actor RPC. The pointer keeps the type comparable.
 	withDetails *func() *TokenSource
-	// firstOrigin is where a [Transport] has first sent the token, if no address of the API is known.
-	firstOrigin atomic.Pointer[string]
 
 	lookups merger[wire.Token]
 	reports merger[struct{}]

@@ -39,7 +39,7 @@ const maxDrain = 64 << 10
 // provider's API get the credential. Other requests are sent without it, and a grant that no longer works
 // is an [*Error]. Without details, a request for another host than those of the API and of BaseURLs fails with
 // [CodeNotTheAPI], and a redirect to another host is followed without the credential. If neither grantd nor BaseURLs
-// names a host, that of the source's first request counts.
+// names a host, every request fails with [CodeNoAPIBaseURL]. A source of an [RPC] learns no host from grantd.
 type Transport struct {
 	// Source provides the token.
 	Source *TokenSource

@@ -197,7 +197,7 @@ func TestSourceWithoutDetailsKeepsItsTokenFromOtherHosts(t *testing.T) {
 		"another path or spelling": {[]string{"https://API.test:443/v2"}, nil, []string{api}, []string{api}},
 		"a further host":           {[]string{"https://api.test/v1"}, []string{"https://files.test"}, []string{other, api, files}, []string{api, files}},
 		"only the program knows":   {nil, []string{"https://files.test"}, []string{other, files}, []string{files}},
-		"nobody knows":             {nil, nil, []string{api, other, api}, []string{api, api}},
+		"nobody knows":             {nil, nil, []string{other, api}, nil},
 	} {
 		var sent []string
 		transport := &client.Transport{
@@ -210,11 +210,15 @@ func TestSourceWithoutDetailsKeepsItsTokenFromOtherHosts(t *testing.T) {
 				return answerOf(r, http.StatusOK, nil), nil
 			}),
 		}
+		refusal := client.CodeNotTheAPI
+		if c.known == nil && c.given == nil {
+			refusal = client.CodeNoAPIBaseURL
+		}
 		for _, address := range c.requests {
 			res, err := (&http.Client{Transport: transport}).Get(address)
 			if slices.Contains(c.want, address) {
 				read(t, res, err)
-			} else if client.CodeOf(err) != client.CodeNotTheAPI {
+			} else if client.CodeOf(err) != refusal {
 				t.Errorf("%s: %s: %v", name, address, err)
 			}
 		}
