@@ -1,5 +1,6 @@
 """requests and httpx, beyond what the shared cases cover."""
 
+import asyncio
 import gzip
 import io
 import json
@@ -10,9 +11,9 @@ import httpx
 import pytest
 import requests
 from fakes import DEAD_ADDR, DEADLINE, Answer
-from libraries import LIBRARIES, TLS
+from libraries import LIBRARIES, TLS, with_httpx, with_requests
 
-from grantd import Grantd, GrantdError, NeedsReauthError
+from grantd import AsyncGrantd, Grantd, GrantdError, NeedsReauthError
 from grantd._credential import is_below
 
 each_library = pytest.mark.parametrize("send", LIBRARIES)
@@ -161,6 +162,30 @@ def test_httpx_streams_an_answer_whole_after_looking_at_its_beginning(connect, s
         client.stream("GET", "x") as got,
     ):
         assert b"".join(got.iter_raw()) == body
+
+
+@pytest.mark.parametrize(("regions", "is_refused"), [("eu", False), ("eu,us", True)])
+def test_a_path_gets_no_base_url_if_organisations_differ_in_it(dev, tenant, serve, regions, is_refused):
+    url = serve(lambda request: Answer(request.path)).url
+    settings = {
+        "api_base_url": url + "/{region}",
+        "api_base_urls": [url + "/files"],
+        "facts_request": {"url": url, "list_path": "sites", "fields": {"site": "id", "region": "region"}},
+    }
+    dev.control("POST", "/integrations", body={"id": tenant, "settings": settings})
+    account = dev.connect(f"{tenant}/a", integration=tenant, facts={"site": "e,f", "region": regions})
+    in_asyncio = AsyncGrantd(dev.addr, dev.key).account(account.name)
+    for url_of in (
+        account.api_url,
+        lambda path: asyncio.run(in_asyncio.api_url(path)),
+        lambda path: url + with_httpx(account, path).json(),
+    ):
+        if is_refused:
+            with pytest.raises(GrantdError, match=f"no_api_base_url.*{url}/eu, {url}/us"):
+                url_of("sites/f")
+        else:
+            assert url_of("sites/f") == f"{url}/eu/sites/f"
+    assert "Authorization" in with_requests(account, f"{url}/eu/x").request.headers
 
 
 def test_requests_rewinds_a_file(dev, account):

@@ -20,6 +20,21 @@ export function directFetch(tokens: TokenCache, fetch: Fetch, moreBaseUrls: read
     return [first, ...others]
   }
 
+  /** The base URLs of organisations differ in a fact that has several values. A token does not say which one an organisation has. */
+  function urlOf(token: Token, path: string): URL {
+    const bases = baseUrlsOf(token)
+    const [first] = bases
+    for (const fact of Object.values(token.details.facts)) {
+      const values = fact.split(',')
+      const variants = values.filter((own) => own && first.includes(own)).flatMap((own) => values.map((other) => first.split(own).join(other)))
+      const known = [...new Set(variants)].filter((variant) => bases.includes(variant))
+      if (known.length > 1) {
+        throw new GrantdError('no_api_base_url', `The account's organisations have different base URLs. Use account.proxy, or a whole URL below one of: ${known.join(', ')}`)
+      }
+    }
+    return join(first, path)
+  }
+
   const mayGet = (token: Token, { url }: Outgoing) => baseUrlsOf(token).some((base) => isBelow(url, base))
 
   async function sendWith(token: Token, request: Outgoing): Promise<Response> {
@@ -51,7 +66,7 @@ export function directFetch(tokens: TokenCache, fetch: Fetch, moreBaseUrls: read
   return async (input, init) => {
     let url: URL | undefined
     try {
-      const request = await outgoing(input, init, async (path) => join(baseUrlsOf(await tokens.get(undefined, init?.signal))[0], path))
+      const request = await outgoing(input, init, async (path) => urlOf(await tokens.get(undefined, init?.signal), path))
       url = request.url
       return await followRedirects(request, fetch, send)
     } catch (error) {

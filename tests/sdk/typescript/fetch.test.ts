@@ -20,6 +20,19 @@ describe('account.fetch', () => {
     }
   })
 
+  test('sends a path nowhere if the organisations differ in their base URL', async (t) => {
+    const api = await serve(t, (request, response) => json(response, 200, request.url))
+    const integration = unique('regions')
+    const factsRequest = { url: api, list_path: 'sites', fields: { site: 'id', region: 'region' } }
+    await dev.integration(integration, { settings: { api_base_url: `${api}/{region}`, api_base_urls: [`${api}/files`], facts_request: factsRequest } })
+    const one = await dev.connect(`${integration}/one`, { integration, facts: { site: 'e,f', region: 'eu' } })
+    assert.equal(await (await one.fetch('sites/f')).json(), '/eu/sites/f')
+
+    const two = await dev.connect(`${integration}/two`, { integration, facts: { site: 'e,f', region: 'eu,us' } })
+    await assert.rejects(two.fetch('sites/f'), { code: 'no_api_base_url', message: new RegExp(`${api}/eu, ${api}/us`) })
+    assert.equal(await (await two.fetch(`${api}/us/sites/f`)).json(), '/us/sites/f')
+  })
+
   test('reads a refused API key again at most once a second', async () => {
     let reads = 0
     const grantd = scripted(({ url }) => {

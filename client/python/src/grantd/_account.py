@@ -126,7 +126,7 @@ class Account:
 
     def api_url(self, path: str = "") -> str:
         """Return the URL of a path below the account's API, whose host can differ among customers."""
-        return _credential.join(_credential.base_urls(self.token())[0], path)
+        return _credential.api_url(self.token(), path)
 
     @property
     def proxy_url(self) -> str:

@@ -142,7 +142,7 @@ class AsyncAccount:
 
     async def api_url(self, path: str = "") -> str:
         """Return the URL of a path below the account's API, whose host can differ among customers."""
-        return _credential.join(_credential.base_urls(await self.token())[0], path)
+        return _credential.api_url(await self.token(), path)
 
     @property
     def proxy_url(self) -> str:

@@ -82,6 +82,24 @@ def base_urls(token: Token, more: Sequence[str] = ()) -> list[str]:
     return bases
 
 
+def api_url(token: Token, path: str, more: Sequence[str] = ()) -> str:
+    """Return the URL of a path below the account's API, or raise if each organisation has its own base URL.
+
+    Such URLs differ in a fact that has several values. A token does not say which one an organisation has.
+    """
+    bases = base_urls(token, more)
+    for fact in token.details.facts.values():
+        values = fact.split(",")
+        variants = {bases[0].replace(own, other) for own in values if own and own in bases[0] for other in values}
+        if len(known := sorted(variants.intersection(bases))) > 1:
+            raise GrantdError(
+                "no_api_base_url",
+                "the account's organisations have different base URLs; "
+                f"use the proxy, or a whole URL below one of: {', '.join(known)}",
+            )
+    return join(bases[0], path)
+
+
 def require_access_token(token: Token, library: str) -> str:
     """Return the access token for a library that takes no other kind of credential."""
     if not token.access_token:

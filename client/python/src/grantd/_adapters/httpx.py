@@ -7,7 +7,7 @@ import httpx
 
 from .._background import Pending
 from .._codec import decode_error
-from .._credential import BASE_URL_HEADER, Credential, base_urls, join, moved, rest_of
+from .._credential import BASE_URL_HEADER, Credential, api_url, moved, rest_of
 from .._errors import ERROR_HEADER
 from .._proxy import Route
 from .._refusals import Verdict, needs_body, verdict_of
@@ -55,7 +55,7 @@ class TokenAuth(httpx.Auth):
     def _authorized(self, request: httpx.Request, token: Token, guard: type[_Guard]) -> httpx.Request:
         credential, url = Credential.of(token, self._base_urls), str(request.url)
         if request.url.is_relative_url:
-            url = join(base_urls(token, self._base_urls)[0], url)
+            url = api_url(token, url, self._base_urls)
         return _copy(request, url, credential, guard)
 
     def _repeat_at(self, refusal: httpx.Response, refused: Token, token: Token) -> str | None:
