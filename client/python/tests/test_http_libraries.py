@@ -5,6 +5,7 @@ import gzip
 import io
 import json
 import pickle
+import random
 from types import SimpleNamespace
 
 import httpx
@@ -162,6 +163,65 @@ def test_httpx_streams_an_answer_whole_after_looking_at_its_beginning(connect, s
         client.stream("GET", "x") as got,
     ):
         assert b"".join(got.iter_raw()) == body
+
+
+def in_chunks(*parts):
+    """Return an answer whose body has these chunks. An empty one ends it."""
+    body = b"".join(b"%x\r\n%s\r\n" % (len(part), part) for part in parts)
+    return Answer(body, headers={"Content-Length": None, "Transfer-Encoding": "chunked"})
+
+
+def streamed(account, session=requests):
+    return session.get(account.api_url("x"), auth=account.requests_auth(), stream=True, timeout=DEADLINE)
+
+
+FRAMINGS = {
+    "length": Answer,
+    "until closed": lambda body: Answer(body, headers={"Content-Length": None}),
+    "chunks": lambda body: in_chunks(body[:10], body[10:], b""),
+}
+
+
+@pytest.mark.parametrize("frame", FRAMINGS.values(), ids=FRAMINGS)
+@pytest.mark.parametrize("size", [1, 300_000])
+def test_requests_finds_a_refusal_in_a_stream_and_leaves_other_answers_whole(dev, connect, serve, frame, size):
+    body = json.dumps({"ok": True, "text": random.Random(1).randbytes(size).hex()}).encode()
+
+    def slack(request):
+        works = dev.accepts(request.headers["Authorization"])
+        answer = frame(gzip.compress(body if works else b'{"ok": false, "error": "token_expired"}'))
+        answer.headers |= {"Content-Encoding": "gzip", "Set-Cookie": "seen=yes"}
+        return answer
+
+    account = connect(provider="slack", api_base_url=serve(slack).url)
+    dev.expire(account)
+    assert streamed(account).content == body
+    with requests.Session() as session:
+        assert gzip.decompress(streamed(account, session).raw.read()) == body
+        assert session.cookies["seen"] == "yes"
+
+
+@pytest.mark.parametrize("size", [10, 20_000])
+def test_requests_gets_each_chunk_of_a_stream_that_breaks_off(connect, serve, size):
+    parts = [b"a" * size, b"b"]
+    account = connect(provider="slack", api_base_url=serve(lambda _: in_chunks(*parts)).url)
+    got = bytearray()
+    chunks = streamed(account).iter_content(None)
+    with pytest.raises(requests.exceptions.ChunkedEncodingError):
+        list(map(got.extend, chunks))
+    assert got == b"".join(parts)
+
+
+def test_requests_frees_the_connection_of_a_stream_that_is_closed(connect, serve):
+    url = serve(lambda _: in_chunks(b"a" * 300_000, b"")).url
+    account = connect(provider="slack", api_base_url=url)
+    with requests.Session() as session:
+        answer = streamed(account, session)
+        pools = session.get_adapter(url).poolmanager.pools
+        (free,) = (pools[key].pool for key in pools.keys())  # noqa: SIM118
+        assert not free.full()
+        answer.close()
+        assert free.full()
 
 
 @pytest.mark.parametrize(("regions", "is_refused"), [("eu", False), ("eu,us", True)])

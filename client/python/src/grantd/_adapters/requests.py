@@ -22,6 +22,7 @@ from .._refusals import MAX_BODY, Verdict, needs_body, verdict_of
 from .._tokens import TokenCache
 from ..models import Token
 from .caller import arguments_of, read_timeout, wrap_proxy_transport
+from .requests_peek import peek
 
 
 class TokenAuth(AuthBase):
@@ -78,10 +79,10 @@ class _Exchange:
         credential, rule = self._auth._credential(self._token), self._token.api_errors
         if not (credential.covers(response.url) and credential.is_in(response.request.headers)):
             return None
-        # A success of unknown length that the caller wants to stream may be a download.
-        is_download = stream and response.ok and "content-length" not in response.headers
-        read = needs_body(rule, response.status_code, response.headers) and not is_download
-        return verdict_of(rule, response.status_code, response.headers, response.content if read else b"")
+        head = b""
+        if needs_body(rule, response.status_code, response.headers):
+            head = peek(response) if stream else response.content
+        return verdict_of(rule, response.status_code, response.headers, head)
 
     def _repeat(self, refusal: Response, verdict: Verdict, options: dict[str, Any]) -> Response:
         request = refusal.request
