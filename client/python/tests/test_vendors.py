@@ -14,11 +14,11 @@ from google.auth.exceptions import RefreshError
 from google.auth.transport.requests import AuthorizedSession
 from google.auth.transport.urllib3 import AuthorizedHttp
 from libraries import with_async_httpx, with_httpx, with_requests
-from simple_salesforce import Salesforce
+from simple_salesforce import Salesforce, SalesforceGeneralError
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
-from grantd import GrantdError, NeedsReauthError, is_needs_reauth
+from grantd import Grantd, GrantdError, NeedsReauthError, is_needs_reauth
 
 
 # google-auth regards a token as expired 225 seconds early.
@@ -118,6 +118,75 @@ def test_salesforce_follows_an_org_that_has_moved(dev, connect, serve):
     dev.integration(account.token().details.integration, provider="salesforce", api_base_url=org("new"))
     dev.expire(account)
     assert [salesforce.limits()["org"] for _ in range(2)] == ["new", "new"]
+
+
+def soap(content, status=200):
+    envelope = '<s:Envelope xmlns:s="http://schemas.xmlsoap.org/soap/envelope/"><s:Body>{}</s:Body></s:Envelope>'
+    return Answer(envelope.format(content).encode(), status, {"Content-Type": "text/xml"})
+
+
+def soap_result(operation, result=""):
+    return soap(f'<{operation}Response xmlns="http://soap.sforce.com/2006/04/metadata">{result}</{operation}Response>')
+
+
+def soap_fault(code):
+    return soap(f"<s:Fault><faultcode>sf:{code}</faultcode><faultstring>{code}: no</faultstring></s:Fault>", 500)
+
+
+def session_id(request):
+    return re.search(r"sessionId>([^<]*)<", request.body.decode())[1]
+
+
+DEPLOYED = soap_result("deploy", "<result><id>job</id><state>Queued</state></result>")
+
+
+def deploy(salesforce):
+    return salesforce.deploy(io.BytesIO(b"zip"), sandbox=True)["asyncId"]
+
+
+def test_salesforce_metadata_replaces_a_refused_token_in_the_body(dev, connect, serve):
+    answers = [DEPLOYED, soap_fault("INVALID_TYPE")]
+
+    def org(request):
+        return answers.pop(0) if dev.accepts(f"Bearer {session_id(request)}") else soap_fault("INVALID_SESSION_ID")
+
+    account = connect(provider="salesforce", api_base_url=serve(org).url)
+    salesforce = Salesforce(**account.salesforce())
+    dev.expire(account)
+    assert deploy(salesforce) == "job"
+    assert dev.counts(account)["refresh_requests"] == 1
+
+    with pytest.raises(SalesforceGeneralError, match="INVALID_TYPE"):
+        deploy(Salesforce(**Grantd(dev.addr, dev.key).account(account.name).salesforce()))
+    assert dev.counts(account)["refresh_requests"] == 1
+
+
+@pytest.mark.parametrize("leaves_the_org", [False, True])
+def test_salesforce_metadata_keeps_the_token_in_the_org_after_a_redirect(connect, serve, leaves_the_org):
+    def answer(request):
+        there = f"{(other if leaves_the_org else org).url}/there"
+        return DEPLOYED if request.path == "/there" else Answer(status=307, headers={"Location": there})
+
+    org, other = serve(answer), serve(answer)
+    account = connect(provider="salesforce", api_base_url=org.url)
+    assert deploy(Salesforce(**account.salesforce())) == "job"
+    token = account.token().access_token.reveal()
+    assert [session_id(each) for each in org.requests + other.requests] == [token, "" if leaves_the_org else token]
+
+
+def test_salesforce_metadata_gives_zeep_the_present_token_until_the_org_moves(dev, connect, serve):
+    org = serve(lambda _: soap_result("listMetadata"))
+    account = connect(provider="salesforce", api_base_url=org.url)
+    salesforce = Salesforce(**account.salesforce())
+    salesforce.metadata_url = org.url  # The library writes https:// before any instance.
+    token = account.refused(account.token())
+    salesforce.mdapi.list_metadata([])
+
+    dev.integration(token.details.integration, provider="salesforce", api_base_url=f"{org.url}/new")
+    account.refused(token)
+    with pytest.raises(GrantdError, match="no_api_base_url"):
+        salesforce.mdapi.list_metadata([])
+    assert [session_id(each) for each in org.requests] == [token.access_token.reveal()]
 
 
 @pytest.fixture

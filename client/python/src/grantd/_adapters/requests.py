@@ -28,9 +28,6 @@ from .requests_peek import peek
 class TokenAuth(AuthBase):
     """Adds an account's credential to the requests for its API, and replaces a refused token."""
 
-    further_headers: Sequence[str] = ()
-    """The headers in which a subclass repeats the token."""
-
     def __init__(self, tokens: TokenCache, base_urls: Sequence[str]) -> None:
         self._tokens = tokens
         self._base_urls = base_urls
@@ -50,6 +47,13 @@ class TokenAuth(AuthBase):
     def attach(self, token: Token, request: PreparedRequest) -> None:
         """Put the token into a request that may have it."""
         request.url = self._credential(token).apply(request.url or "", request.headers)
+
+    def detach(self, request: PreparedRequest) -> None:
+        """Remove the token from the further places where a subclass puts it."""
+
+    def refuses(self, response: Response) -> bool:  # noqa: ARG002
+        """Report whether an answer refuses the token in a way that only a subclass knows."""
+        return False
 
     def _credential(self, token: Token) -> Credential:
         return Credential.of(token, self._base_urls)
@@ -71,7 +75,7 @@ class _Exchange:
             response.close()
             raise
         credential = self._auth._credential(self._token)
-        _guard_redirect(credential, response, self._auth.further_headers)
+        _guard_redirect(credential, response, self._auth.detach)
         _redact(credential, response)
         return response
 
@@ -79,6 +83,8 @@ class _Exchange:
         credential, rule = self._auth._credential(self._token), self._token.api_errors
         if not (credential.covers(response.url) and credential.is_in(response.request.headers)):
             return None
+        if self._auth.refuses(response):
+            return "refused"
         head = b""
         if needs_body(rule, response.status_code, response.headers):
             head = peek(response) if stream else response.content
@@ -201,7 +207,9 @@ def _wait[T](pending: Pending[T], request: PreparedRequest, timeout: object) -> 
     return pending.within(read_timeout(timeout), lambda detail: ReadTimeout(detail, request=request)).wait()
 
 
-def _guard_redirect(credential: Credential, response: Response, further_headers: Sequence[str] = ()) -> None:
+def _guard_redirect(
+    credential: Credential, response: Response, detach: Callable[[PreparedRequest], None] = lambda _: None
+) -> None:
     """Change the request from which requests builds a redirect.
 
     By itself, requests removes only the header Authorization, and only for another host. After
@@ -212,8 +220,9 @@ def _guard_redirect(credential: Credential, response: Response, further_headers:
     request = response.request
     request.headers.pop(BASE_URL_HEADER, None)
     if not credential.covers(urljoin(response.url, response.headers["location"])):
-        for name in (*credential.headers, *further_headers):
+        for name in credential.headers:
             request.headers.pop(name, None)
+        detach(request)
     if not _rewind(request):
         request.body = _UsedUp()
 
