@@ -81,7 +81,7 @@ export const vendors: Record<string, Vendor> = {
       return async () => (await octokit.rest.users.getAuthenticated()).data.login
     },
   },
-  'Xero 20': xero(XeroClient),
+  'Xero 21': xero(XeroClient),
   'Xero 19': xero(XeroClient19),
   Dropbox: {
     provider: 'dropbox',
