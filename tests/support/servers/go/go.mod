@@ -7,7 +7,7 @@ require (
 	github.com/johannesboyne/gofakes3 v1.4.0
 	github.com/nsmithuk/local-kms v0.0.0-20260228092603-2a5e92d09ab6
 	github.com/ory/fosite v0.49.0
-	github.com/zitadel/oidc/v3 v3.57.2
+	github.com/zitadel/oidc/v3 v3.57.3
 	golang.org/x/crypto v0.62.0
 )
 
