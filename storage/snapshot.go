@@ -9,6 +9,8 @@ import (
 	"hash"
 	"hash/crc32"
 	"io"
+
+	"github.com/grantd/grantd/internal/model"
 )
 
 // A snapshot is a stream: magic, then the keys of the group's state in order,
@@ -36,6 +38,15 @@ type Pair struct {
 
 // IsAccount reports whether the pair is the record of an account. The group must be a shard.
 func (p Pair) IsAccount() bool { return isAccount(p.Key) }
+
+// Account decodes a pair for which [Pair.IsAccount] is true.
+func (p Pair) Account() (model.Account, error) {
+	ref, err := parseRef(p.Key[1:])
+	if err != nil {
+		return model.Account{}, err
+	}
+	return decodeAccount(ref, p.Value)
+}
 
 // SnapshotWriter writes a snapshot that [Group.Import] and [SnapshotReader] read.
 type SnapshotWriter struct {

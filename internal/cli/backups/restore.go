@@ -190,6 +190,12 @@ func (o *restoreOptions) restore(ctx context.Context, in *command.Input, name st
 	if len(done.Deleted) > 0 {
 		text += "Deleted again: " + output.Plain(strings.Join(done.Deleted, ", ")) + ".\n"
 	}
+	if done.HandedBack > 0 {
+		text += fmt.Sprintf("Accounts that were handed back later, and that grantd only observes: %d.\n", done.HandedBack)
+	}
+	if unread := cfg.Deleted.HandBacks.Unread; unread != nil {
+		text += fmt.Sprintf("Repeat any later hand-back before grantd takeover, because a part of the newer backup cannot be read: %s.\n", output.Plain(unread.Error()))
+	}
 	_, err = fmt.Fprintln(in.Stdout, text+describeAccess(done)+next(done))
 	return err
 }

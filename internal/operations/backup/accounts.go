@@ -77,6 +77,9 @@ func (r *restorer) mark(s *Offline, page []model.Account, made time.Time, one *R
 		switch {
 		case before.State != model.StateDisconnected && r.deleted.Covers(before.Ref, before.User, made):
 			change = r.disconnected(before)
+		case before.MayRefresh() && r.cfg.Deleted.HandBacks.has(before):
+			change = r.handedBack(before, made)
+			one.HandedBack++
 		case before.MayRefresh():
 			change = r.marked(before, made, one)
 		default:

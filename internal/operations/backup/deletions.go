@@ -36,22 +36,24 @@ var (
 	errNothingOfCluster = errors.New("no backup and no receipt of this cluster")
 )
 
-// Ended is what has to stay deleted or revoked after a restore.
+// Ended is what has to stay deleted, revoked or handed back after a restore.
 type Ended struct {
 	Customers []jobs.Deleted
 	Secrets   withdrawn.Withdrawals
+	HandBacks HandBacks
 
 	secretsAsOf time.Time
 	// signers are the cluster's present and earlier signing keys.
 	signers []signature.Public
 }
 
-// add adds what another file says. A secret can be reinstated, so only the newest backup counts for secrets.
+// add adds what another file says. A secret can be reinstated and an account adopted again, so only the newest backup
+// counts for those.
 func (e *Ended) add(more Ended) {
 	e.Customers = append(e.Customers, more.Customers...)
 	e.signers = append(e.signers, more.signers...)
 	if more.secretsAsOf.After(e.secretsAsOf) {
-		e.Secrets, e.secretsAsOf = more.Secrets, more.secretsAsOf
+		e.Secrets, e.HandBacks, e.secretsAsOf = more.Secrets, more.HandBacks, more.secretsAsOf
 	}
 }
 
@@ -266,7 +268,7 @@ func deletionsIn(ctx context.Context, name string) (evidence, error) {
 	return deletedIn(ctx, b)
 }
 
-// deletedIn returns what had been deleted or revoked before a backup was made.
+// deletedIn returns what had been deleted, revoked or handed back before a backup was made.
 func deletedIn(ctx context.Context, b Reader) (evidence, error) {
 	kv := pairs{}
 	err := FromBackup(b).Pairs(ctx, MetaGroup, func(p storage.Pair) error {
@@ -285,7 +287,7 @@ func deletedIn(ctx context.Context, b Reader) (evidence, error) {
 		return evidence{}, err
 	}
 	secrets, err := withdrawn.WithdrawalsIn(kv)
-	return evidence{Ended: Ended{customers, secrets, b.Manifest().EndedAt, signers}, by: b.Manifest().PublicKey}, err
+	return evidence{Ended: Ended{customers, secrets, handBacksIn(ctx, b), b.Manifest().EndedAt, signers}, by: b.Manifest().PublicKey}, err
 }
 
 // pairs are keys that can only be scanned.

@@ -52,6 +52,8 @@ type Restored struct {
 	// tried, within the time Within. Unchecked have none.
 	Accounts, Waiting, Unchecked int
 	Within                       time.Duration
+	// HandedBack is how many accounts are left to another system again.
+	HandedBack int
 	// Missing are the shards of which there was no copy. They are empty.
 	Missing []uint16
 	// Unconfirmed is how many log entries were applied that may not have been committed.
@@ -191,6 +193,7 @@ func (r *restorer) copied(one Restored) {
 	r.done.Accounts += one.Accounts
 	r.done.Waiting += one.Waiting
 	r.done.Unchecked += one.Unchecked
+	r.done.HandedBack += one.HandedBack
 	r.done.Unconfirmed += one.Unconfirmed
 	r.done.Missing = append(r.done.Missing, one.Missing...)
 	r.groups++

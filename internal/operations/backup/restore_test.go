@@ -2,6 +2,7 @@ package backup
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -352,5 +353,67 @@ func TestBackupOfAnotherSignerIsNotRestored(t *testing.T) {
 	}
 	if left, err := disk.FS().List("/"); err != nil || len(left) > 0 {
 		t.Errorf("left behind: %q, %v", left, err)
+	}
+}
+
+// damagedShards is a backup whose first shard cannot be read.
+type damagedShards struct{ Reader }
+
+func (d damagedShards) Content(ctx context.Context, c Chunk) ([]byte, error) {
+	if slices.Contains(d.Manifest().Groups[0].Chunks, c) {
+		return nil, ErrDamaged
+	}
+	return d.Reader.Content(ctx, c)
+}
+
+func TestHandBackInANewerBackupStaysInEffect(t *testing.T) {
+	g, r, kek := newCluster(t)
+	old, at := backupOf(t, g, r).(whole), time.Now().UTC()
+	stopped := model.Handover{Observed: true, HandedBackAt: at, Progress: model.HandoverProgress{State: model.HandoverStopped, Since: at}}
+	rows := map[string]struct {
+		change func(*model.Account)
+		want   model.Handover
+	}{
+		"0-0": {func(a *model.Account) { a.Handover = stopped }, model.Handover{
+			Observed: true, HandedBackAt: at, Progress: model.HandoverProgress{State: model.HandoverWriting, Since: at}, // It may have been delivered since.
+		}},
+		"0-1": {func(a *model.Account) { a.Handover, a.Credential.Generation = stopped, 2 }, model.Handover{Observed: true, SourceMayRefresh: true}},
+		"0-2": {func(a *model.Account) { a.Handover, a.CreatedAt = stopped, at }, model.Handover{}},
+		"0-3": {func(a *model.Account) { a.Credential.Generation = 2 }, model.Handover{}},
+	}
+	for id, row := range rows {
+		before, rev, err := g.db.Group(0).Account(model.Ref{Tenant: "acme", ID: id})
+		must(t, err)
+		after := before
+		row.change(&after)
+		data, err := storage.Encode(model.Change{Ref: before.Ref, Expect: rev, Before: &before, After: after})
+		must(t, err)
+		g.next[0]++
+		_, err = g.db.Group(0).Apply([]storage.Command{{Index: g.next[0], Term: 3, Batch: data}})
+		must(t, err)
+	}
+	newer := backupOf(t, g, r).(whole)
+	if _, err := Deletions(t.Context(), old.Manifest(), nil, Place{Backups: []Reader{damagedShards{newer}}}); err != nil {
+		t.Errorf("a damaged shard of the newer backup stops the restore: %v", err)
+	}
+	if found := handBacksIn(t.Context(), damagedShards{newer}); !errors.Is(found.Unread, ErrDamaged) {
+		t.Errorf("a damaged shard is reported as %v", found.Unread)
+	}
+	deleted, err := Deletions(t.Context(), old.Manifest(), nil, Place{Backups: []Reader{newer}})
+	must(t, err)
+	disk := storagetest.NewDisk()
+	done, err := Restore(t.Context(), RestoreConfig{From: old, Dir: "/", FS: disk.FS(), KEK: kek, Deleted: deleted})
+	must(t, err)
+	if done.Waiting != 2*perShard-2 {
+		t.Errorf("%d accounts wait for a refresh", done.Waiting)
+	}
+	db, err := storage.Open("/"+storeName, storage.Options{FS: disk.FS()})
+	must(t, err)
+	defer func() { must(t, db.Close()) }()
+	for id, row := range rows {
+		a, _, err := db.Group(0).Account(model.Ref{Tenant: "acme", ID: id})
+		if err != nil || a.Handover != row.want || a.Schedule.NextRefreshAt.IsZero() != row.want.Observed || a.Restored == "" {
+			t.Errorf("%s: %+v, restored as %q, with a refresh at %v: %v", id, a.Handover, a.Restored, a.Schedule.NextRefreshAt, err)
+		}
 	}
 }
