@@ -197,6 +197,15 @@ func (b byAlias) Decrypt(ctx context.Context, in *aws.DecryptInput, options ...f
 }
 
 func openVault(ctx context.Context, uri string) (registry.KMSClient, error) {
+	client, err := vaultClient(ctx, uri)
+	if err != nil {
+		return nil, err
+	}
+	return hcvault.NewClientWithAEADOptions(uri, client.Logical())
+}
+
+// vaultClient returns a client for the server of a key, whose requests end with ctx.
+func vaultClient(ctx context.Context, uri string) (*api.Client, error) {
 	at, err := url.Parse(uri)
 	if err != nil {
 		return nil, err
@@ -208,7 +217,9 @@ func openVault(ctx context.Context, uri string) (registry.KMSClient, error) {
 	c.Address, c.Timeout, c.MaxRetries = "https://"+at.Host, timeout, 0
 	if transport, ok := c.HttpClient.Transport.(*http.Transport); ok {
 		outgoing.NameProxyRefusals(transport)
+		transport.DisableKeepAlives = true
 	}
+	c.HttpClient.Timeout = timeout // until replaces the context that has c.Timeout.
 	c.HttpClient.Transport = until{ctx, c.HttpClient.Transport}
 	client, err := api.NewClient(c)
 	if err != nil {
@@ -221,7 +232,7 @@ func openVault(ctx context.Context, uri string) (registry.KMSClient, error) {
 		}
 		client.SetToken(token)
 	}
-	return hcvault.NewClientWithAEADOptions(uri, client.Logical())
+	return client, nil
 }
 
 // MaySend reports whether a node may use the key of a URI that a caller of its API has named.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/grantd/grantd/cluster/placement"
 	"github.com/grantd/grantd/envelope"
+	"github.com/grantd/grantd/envelope/kms"
 	"github.com/grantd/grantd/internal/model"
 )
 
@@ -18,8 +19,8 @@ type kekCheck struct {
 	kek *envelope.KEK
 	kv  placement.KV
 	log *slog.Logger
-	// renewed is signalled when the KMS has wrapped the stored key anew.
-	renewed chan struct{}
+	// due is signalled when the next check must not wait for its day.
+	due     chan struct{}
 	failure atomic.Pointer[kekFailure] // nil: none
 }
 
@@ -35,7 +36,7 @@ const (
 )
 
 func newKEKCheck(kek *envelope.KEK, kv placement.KV, log *slog.Logger) *kekCheck {
-	return &kekCheck{kek: kek, kv: kv, log: log, renewed: make(chan struct{}, 1)}
+	return &kekCheck{kek: kek, kv: kv, log: log, due: make(chan struct{}, 1)}
 }
 
 // follow takes in a change of the stored key. It does not wait for the KMS.
@@ -44,11 +45,23 @@ func (c *kekCheck) follow(stored []byte) error {
 	if !c.kek.Renewed(stored) {
 		return err
 	}
+	c.checkSoon()
+	return nil
+}
+
+func (c *kekCheck) checkSoon() {
 	select {
-	case c.renewed <- struct{}{}:
+	case c.due <- struct{}{}:
 	default:
 	}
-	return nil
+}
+
+// renewToken keeps the node's token for Vault valid, until ctx is cancelled.
+func (c *kekCheck) renewToken(ctx context.Context) {
+	kms.RenewToken(ctx, c.kek.URI(), func(err error) {
+		c.log.Warn("the token for Vault cannot be renewed", "err", err)
+		c.checkSoon()
+	})
 }
 
 // run checks until ctx is cancelled.
@@ -60,7 +73,7 @@ func (c *kekCheck) run(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-next.C:
-		case <-c.renewed:
+		case <-c.due:
 		}
 		next.Reset(c.check(ctx))
 	}

@@ -10,7 +10,9 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 )
 
 // Vault is the transit engine of HashiCorp Vault and OpenBao at /v1/transit.
@@ -18,6 +20,39 @@ type Vault struct {
 	keys
 	server *httptest.Server
 	ca     string
+	life   atomic.Pointer[tokenLife] // nil: the token never expires
+}
+
+// tokenLife says when the token expires, and how far renewals move that.
+type tokenLife struct {
+	now          func() time.Time
+	ttl          time.Duration
+	expires, max time.Time
+}
+
+// LimitToken makes the token expire after ttl, unless that is 0. It can be renewed until maxTTL has passed. now is
+// the test's clock, which the server does not share in virtual time.
+func (v *Vault) LimitToken(now func() time.Time, ttl, maxTTL time.Duration) {
+	if ttl > 0 {
+		v.life.Store(&tokenLife{now, ttl, now().Add(ttl), now().Add(maxTTL)})
+	}
+}
+
+// serveToken answers a lookup or a renewal of the token.
+func (v *Vault) serveToken(w http.ResponseWriter, renews bool) {
+	seconds, renewable := 0, false
+	if life := v.life.Load(); life != nil {
+		if renewable = !life.max.Before(life.expires); renews && renewable {
+			life = &tokenLife{life.now, life.ttl, life.now().Add(min(life.ttl, life.max.Sub(life.now()))), life.max}
+			v.life.Store(life)
+		}
+		seconds = int(life.expires.Sub(life.now()).Seconds())
+	}
+	answer := map[string]any{"data": map[string]any{"ttl": seconds, "renewable": renewable}}
+	if renews {
+		answer = map[string]any{"auth": map[string]any{"client_token": vaultToken, "lease_duration": seconds, "renewable": renewable}}
+	}
+	_ = json.NewEncoder(w).Encode(answer)
 }
 
 const (
@@ -56,9 +91,12 @@ func (v *Vault) serve(w http.ResponseWriter, r *http.Request) {
 	verb, name, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/v1/transit/"), "/")
 	answer := map[string]any{}
 	err := json.NewDecoder(r.Body).Decode(&in)
-	switch {
-	case r.Header.Get("X-Vault-Token") != vaultToken:
+	switch life := v.life.Load(); {
+	case r.Header.Get("X-Vault-Token") != vaultToken, life != nil && life.now().After(life.expires):
 		answerVault(w, http.StatusForbidden, "permission denied")
+		return
+	case r.URL.Path == "/v1/auth/token/lookup-self", r.URL.Path == "/v1/auth/token/renew-self":
+		v.serveToken(w, r.Method != http.MethodGet)
 		return
 	case err != nil:
 	case verb == "encrypt":
