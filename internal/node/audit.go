@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/grantd/grantd/cluster/consensus"
@@ -38,6 +39,26 @@ func (core *Core) startAudit(policy retention.Policy) {
 	core.Audit = audit.NewRecorder(audit.RecorderConfig{
 		Node: core.name, Boot: core.boot, GroupOf: core.groupOf, Append: core.appendAudit, Budget: core.Caches, Logger: core.log,
 	})
+	if err := core.recordAuditLoss(); err != nil {
+		core.log.Warn("the audit log may not mention the entries that the last stop has lost", "err", err)
+	}
+}
+
+// recordAuditLost has the number of entries that the last stop has lost. The entries themselves must not be stored there,
+// because the erasure of a tenant would miss them.
+const recordAuditLost = "audit_lost"
+
+// recordAuditLoss passes that number on to the recorder, which returns it at the next stop if it is still not written.
+func (core *Core) recordAuditLoss() error {
+	text, err := core.db.Local().Load(recordAuditLost)
+	if err != nil || len(text) == 0 {
+		return err
+	}
+	lost, err := strconv.Atoi(string(text))
+	if err == nil {
+		core.Audit.Record(audit.Entry{At: time.Now(), Lost: lost})
+	}
+	return errors.Join(err, core.db.Local().Save(recordAuditLost, nil))
 }
 
 // groupOf returns the group that an account belongs to. What concerns no account belongs to the
@@ -81,7 +102,11 @@ func (s auditStore) Commit(ctx context.Context, step audit.Step) error {
 func (core *Core) stopAudit(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, auditDrain)
 	defer cancel()
-	core.Audit.Stop(ctx)
+	if lost := core.Audit.Stop(ctx); lost > 0 {
+		if err := core.db.Local().Save(recordAuditLost, strconv.AppendInt(nil, lost, 10)); err != nil {
+			core.log.Warn("the audit log will not mention the entries that are lost", "err", err)
+		}
+	}
 }
 
 // appendAudit has the leader of a group append a parcel to the group's log.

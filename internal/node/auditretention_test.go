@@ -144,6 +144,32 @@ func TestATimeWithoutTheAuditLogIsAGap(t *testing.T) {
 	})
 }
 
+func TestEntriesThatAStopLosesAreAGap(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.Start(t, nodetest.Options{Configure: func(cfg *node.CoreConfig) { cfg.KeepAudit = time.Hour }})
+		began := time.Now()
+		c.Stop("n2")
+		c.Stop("n3")
+		for range 5 {
+			c.Core("n1").Audit.Record(audit.Entry{At: time.Now(), Request: "PUT /x"})
+		}
+		for range 2 { // The second restart loses nothing.
+			c.Stop("n1")
+			if _, runs := c.Running("n2"); runs {
+				c.Start("n1")
+			} else {
+				c.Start("n1", "n2", "n3")
+			}
+			time.Sleep(time.Minute)
+			page, err := c.Admin.SearchAudit(t.Context(), client.AuditSearch{AuditFilter: client.AuditFilter{Since: began, Key: "leaked"}})
+			if err != nil || len(page.Entries) != 1 || page.Entries[0].Lost != 5 {
+				t.Errorf("a search finds %+v: %v", page.Entries, err)
+			}
+		}
+	})
+}
+
 // sizedDisk is a disk that reports its size.
 type sizedDisk struct {
 	vfs.FS

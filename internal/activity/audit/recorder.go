@@ -186,7 +186,8 @@ func (r *Recorder) send(group uint16, q *queue) {
 			pause.Reset(untilTurn(group, time.Now()))
 		}
 		if !r.deliver(group, p) {
-			return // the node stops
+			r.untold.Add(countEntries(p.Entries)) // The node stops.
+			return
 		}
 		r.pending.Add(-int64(len(p.Entries)))
 		r.written.Add(int64(len(p.Entries)))
@@ -243,10 +244,11 @@ func (r *Recorder) deliver(group uint16, p Parcel) bool {
 // warnAfter is the number of failures in a row that are worth a log line.
 const warnAfter = 8
 
-// Stop returns when everything is written, or ctx is cancelled. Then nothing is recorded any more.
-func (r *Recorder) Stop(ctx context.Context) {
+// Stop returns when everything is written, or ctx is cancelled. Then nothing is recorded any more. It returns
+// the number of lost entries that the log does not mention.
+func (r *Recorder) Stop(ctx context.Context) (lost int64) {
 	if r == nil {
-		return
+		return 0
 	}
 	r.flushCounts()
 	r.mu.Lock()
@@ -269,4 +271,18 @@ func (r *Recorder) Stop(ctx context.Context) {
 	if n := r.pending.Load(); n > 0 {
 		r.cfg.Logger.Warn("entries of the audit log are lost: they could not be written before the node stopped", "entries", n)
 	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, q := range r.queues {
+		lost += countEntries(q.entries)
+	}
+	return lost + r.untold.Load()
+}
+
+// countEntries includes the lost entries that others stand for.
+func countEntries(entries []Entry) (n int64) {
+	for i := range entries {
+		n += int64(max(entries[i].Lost, 1))
+	}
+	return n
 }
