@@ -36,6 +36,9 @@ updates:
       # The types are those of the oldest Node.js that the client supports.
       - dependency-name: "@types/node"
         update-types: ["version-update:semver-major"]
+      # Version 1 is an older, unrelated package of the same name.
+      - dependency-name: emulate
+        versions: [">=1, <2"]
 
   - package-ecosystem: pip
     directories: [/client/python, /tests/mcp, /tests/manual/testdata]
