@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"net/url"
+	"strconv"
 
 	"github.com/grantd/grantd/wire"
 )
@@ -38,15 +39,31 @@ func (c *Client) RevocationReport(ctx context.Context, id string, to io.Writer) 
 }
 
 // DeleteTenant deletes a tenant with all that belongs to it, for good. It returns at once;
-// [Client.TenantDeletion] says how far that is.
+// [Client.TenantDeletion] says how far that is. It fails with [wire.CodeConflict] if the tenant was
+// deleted before and its name is in use again.
 func (c *Client) DeleteTenant(ctx context.Context, tenant string) (wire.TenantDeletion, error) {
 	return call[wire.TenantDeletion](ctx, c, "DELETE", "/v1/tenants/"+url.PathEscape(tenant), nil, nil)
 }
 
-// DeleteTenantOnce is like [Client.DeleteTenant], but can be repeated at any time. It fails with
-// [wire.CodeConflict] if the tenant was deleted before and its name is in use again.
+// DeleteTenantOnce is [Client.DeleteTenantWith] without any option.
 func (c *Client) DeleteTenantOnce(ctx context.Context, tenant string) (wire.TenantDeletion, error) {
-	return call[wire.TenantDeletion](ctx, c, "DELETE", "/v1/tenants/"+url.PathEscape(tenant), url.Values{"again": {"false"}}, nil)
+	return c.DeleteTenantWith(ctx, tenant, DeleteOptions{})
+}
+
+// DeleteOptions say what the deletion of a tenant or a user may include.
+type DeleteOptions struct {
+	// Again deletes what has come since an earlier deletion. Without it, a repeated call changes nothing: it
+	// does not even revoke the minted keys and sessions that were made since.
+	Again bool
+}
+
+func (o DeleteOptions) query() url.Values {
+	return url.Values{"again": {strconv.FormatBool(o.Again)}}
+}
+
+// DeleteTenantWith is [Client.DeleteTenant] with options.
+func (c *Client) DeleteTenantWith(ctx context.Context, tenant string, o DeleteOptions) (wire.TenantDeletion, error) {
+	return call[wire.TenantDeletion](ctx, c, "DELETE", "/v1/tenants/"+url.PathEscape(tenant), o.query(), nil)
 }
 
 // TenantDeletion returns the last deletion of a tenant.
@@ -60,15 +77,20 @@ func (c *Client) TenantReceipt(ctx context.Context, tenant string, to io.Writer)
 }
 
 // DeleteUser deletes the accounts, API keys, sessions and links of one user of a tenant, for good, and revokes
-// the grants. It returns at once; [Client.UserDeletion] says how far that is.
+// the grants. It returns at once; [Client.UserDeletion] says how far that is. It fails with [wire.CodeConflict]
+// if the user was deleted before and the id is in use again.
 func (c *Client) DeleteUser(ctx context.Context, tenant, user string) (wire.TenantDeletion, error) {
 	return call[wire.TenantDeletion](ctx, c, "DELETE", userPath(tenant, user), nil, nil)
 }
 
-// DeleteUserOnce is like [Client.DeleteUser], but can be repeated at any time. It fails with
-// [wire.CodeConflict] if the user was deleted before and the id is in use again.
+// DeleteUserOnce is [Client.DeleteUserWith] without any option.
 func (c *Client) DeleteUserOnce(ctx context.Context, tenant, user string) (wire.TenantDeletion, error) {
-	return call[wire.TenantDeletion](ctx, c, "DELETE", userPath(tenant, user), url.Values{"again": {"false"}}, nil)
+	return c.DeleteUserWith(ctx, tenant, user, DeleteOptions{})
+}
+
+// DeleteUserWith is [Client.DeleteUser] with options.
+func (c *Client) DeleteUserWith(ctx context.Context, tenant, user string, o DeleteOptions) (wire.TenantDeletion, error) {
+	return call[wire.TenantDeletion](ctx, c, "DELETE", userPath(tenant, user), o.query(), nil)
 }
 
 // UserDeletion returns the last deletion of a user.

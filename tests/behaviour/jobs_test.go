@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -25,7 +26,7 @@ func (p *player) revokeAll(i int, s scriptStep) {
 
 func (p *player) deleteTenant(i int, s scriptStep) {
 	p.judge.noteProbes() // The deletion erases the histories that show them.
-	_, err := p.backend(i).DeleteTenant(p.t.Context(), s.tenant())
+	_, err := p.backend(i).DeleteTenantWith(p.t.Context(), s.tenant(), client.DeleteOptions{Again: true})
 	p.replied(i, replyOf(err))
 	if err == nil && p.follow(&job{scriptStep: s, step: i}) {
 		p.judge.deleted(s.tenant())
@@ -33,7 +34,7 @@ func (p *player) deleteTenant(i int, s scriptStep) {
 }
 
 func (p *player) deleteUser(i int, s scriptStep) {
-	_, err := p.backend(i).DeleteUser(p.t.Context(), s.tenant(), s.trait("user"))
+	_, err := p.backend(i).DeleteUserWith(p.t.Context(), s.tenant(), s.trait("user"), client.DeleteOptions{Again: true})
 	p.replied(i, replyOf(err))
 	if !p.is(wayOut) && p.service() == "" {
 		p.must(err)

@@ -87,13 +87,10 @@ If you have deleted this tenant before, and a new tenant with the same name has 
 since, the command deletes nothing unless you add --again.`,
 		Flags: func(fs *pflag.FlagSet) { o.register(fs, "tenant") },
 		Call: func(ctx context.Context, in *command.Input, c *client.Client) error {
-			tenant, start := in.Arg(), c.DeleteTenantOnce
-			if o.again {
-				start = c.DeleteTenant
-			}
+			tenant, with := in.Arg(), client.DeleteOptions{Again: o.again}
 			return o.delete(ctx, in, c, deletionTarget{
 				kind: "tenant", name: tenant, accounts: client.AccountFilter{Tenant: tenant},
-				start:    func(ctx context.Context) (wire.TenantDeletion, error) { return start(ctx, tenant) },
+				start:    func(ctx context.Context) (wire.TenantDeletion, error) { return c.DeleteTenantWith(ctx, tenant, with) },
 				progress: func(ctx context.Context) (wire.TenantDeletion, error) { return c.TenantDeletion(ctx, tenant) },
 				receipt:  func(ctx context.Context, to io.Writer) error { return c.TenantReceipt(ctx, tenant, to) },
 			})

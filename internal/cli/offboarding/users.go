@@ -43,13 +43,10 @@ the user's accounts, unless you add --include-taken-over.`,
 			if tenant == "" || user == "" {
 				return command.Usagef("TENANT and USER must not be empty")
 			}
-			start := c.DeleteUserOnce
-			if o.again {
-				start = c.DeleteUser
-			}
+			with := client.DeleteOptions{Again: o.again}
 			return o.delete(ctx, in, c, deletionTarget{
 				kind: "user", name: user + " of " + tenant, accounts: client.AccountFilter{Tenant: tenant, User: user},
-				start:    func(ctx context.Context) (wire.TenantDeletion, error) { return start(ctx, tenant, user) },
+				start:    func(ctx context.Context) (wire.TenantDeletion, error) { return c.DeleteUserWith(ctx, tenant, user, with) },
 				progress: func(ctx context.Context) (wire.TenantDeletion, error) { return c.UserDeletion(ctx, tenant, user) },
 				receipt:  func(ctx context.Context, to io.Writer) error { return c.UserReceipt(ctx, tenant, user, to) },
 

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/grantd/grantd/client"
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/wire"
 )
@@ -197,7 +198,7 @@ func TestAUserWithoutAnAccountCanBeDeletedAgain(t *testing.T) {
 				r.hold("acme", c.user)
 				failRevocations(r)
 				time.Sleep(c.waits)
-				if again, err := r.backend().DeleteUser(t.Context(), "acme", "ann"); err != nil || again.DoneAt.IsZero() != c.starts {
+				if again, err := r.backend().DeleteUserWith(t.Context(), "acme", "ann", client.DeleteOptions{Again: true}); err != nil || again.DoneAt.IsZero() != c.starts {
 					t.Errorf("the deletion is %s: %v", again.Stage, err)
 				}
 			})

@@ -169,11 +169,16 @@ func (o *Offboarding) DeleteUser(ctx context.Context, tenant, user, by string, a
 	return j, err
 }
 
-// repeatDeletion answers a request that has found nothing stored since the last deletion, whose receipt stays. Minted
-// keys and sessions are not stored, so with again it revokes those that may have been made since.
+// repeatDeletion answers a request that has found nothing stored since the last deletion, whose receipt stays.
 func (o *Offboarding) repeatDeletion(ctx context.Context, last jobs.Job, again bool) (jobs.Job, error) {
 	if !again {
 		return last, nil
 	}
-	return o.Jobs.ChangeJob(ctx, last, func(j *jobs.Job) { j.RepeatedAt = time.Now().UTC() })
+	return o.RevokeUnstored(ctx, last)
+}
+
+// RevokeUnstored revokes the minted keys and sessions that were made since a deletion was done. They are not stored,
+// so grantd cannot tell whether there are any.
+func (o *Offboarding) RevokeUnstored(ctx context.Context, done jobs.Job) (jobs.Job, error) {
+	return o.Jobs.ChangeJob(ctx, done, func(j *jobs.Job) { j.RepeatedAt = time.Now().UTC() })
 }

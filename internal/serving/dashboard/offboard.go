@@ -47,17 +47,12 @@ func (l leaver) lastDeletion(ctx context.Context, api *client.Client) (wire.Tena
 	return api.TenantDeletion(ctx, l.Tenant)
 }
 
-// delete starts the deletion. Unless again is set, it is refused if the id was deleted before and is in use again.
-func (l leaver) delete(ctx context.Context, api *client.Client, again bool) (wire.TenantDeletion, error) {
-	switch {
-	case l.User != "" && again:
-		return api.DeleteUser(ctx, l.Tenant, l.User)
-	case l.User != "":
-		return api.DeleteUserOnce(ctx, l.Tenant, l.User)
-	case again:
-		return api.DeleteTenant(ctx, l.Tenant)
+// delete starts the deletion.
+func (l leaver) delete(ctx context.Context, api *client.Client, o client.DeleteOptions) (wire.TenantDeletion, error) {
+	if l.User != "" {
+		return api.DeleteUserWith(ctx, l.Tenant, l.User, o)
 	}
-	return api.DeleteTenantOnce(ctx, l.Tenant)
+	return api.DeleteTenantWith(ctx, l.Tenant, o)
 }
 
 // mayOffboard reports whether the API lets the visitor delete a tenant or, if user is not empty, that user of it.
@@ -194,7 +189,7 @@ func (v *visit) offboard() error {
 	case slices.ContainsFunc(b.Takeovers.Certain, isUnconfirmed):
 		v.code, v.wrong = http.StatusConflict, "Nothing was deleted. Confirm each account that another person has taken over."
 	default:
-		if _, err := l.delete(v.r.Context(), v.api(), b.Mark != ""); err != nil {
+		if _, err := l.delete(v.r.Context(), v.api(), client.DeleteOptions{Again: b.Mark != ""}); err != nil {
 			return err
 		}
 		return v.back(l.Path("deletion"), "")

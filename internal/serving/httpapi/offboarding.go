@@ -4,6 +4,8 @@ import (
 	"bufio"
 	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"net/http"
 	"slices"
 	"time"
@@ -11,7 +13,6 @@ import (
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/internal/registry/offboarding"
-	"github.com/grantd/grantd/internal/util/input/clean"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -168,9 +169,9 @@ func (a *api) deleteTenant(req *request) error {
 	if err != nil {
 		return err
 	}
-	again, err := clean.Bool(cmp.Or(values.Get("again"), "true"))
+	again, err := flagOf(values, "again")
 	if err != nil {
-		return invalid("Query parameter again must be true or false.")
+		return err
 	}
 	req.account.Tenant, req.user = tenant, user
 	var j jobs.Job
@@ -178,6 +179,13 @@ func (a *api) deleteTenant(req *request) error {
 		j, err = a.Offboarding.DeleteTenant(&req.ctx, tenant, req.key.ID, again)
 	} else {
 		j, err = a.Offboarding.DeleteUser(&req.ctx, tenant, user, req.key.ID, again)
+	}
+	if err == nil && j.Stage == jobs.StageDone && values.Get("again") == "" {
+		// This may be a second erasure and no repetition. No refusal can report keys that are not stored.
+		j, err = a.Offboarding.RevokeUnstored(&req.ctx, j)
+	}
+	if errors.Is(err, jobs.ErrDeletedBefore) && values.Get("again") == "" {
+		return fmt.Errorf("%w. To delete what has come since, add ?again=true", err)
 	}
 	if err != nil {
 		return err

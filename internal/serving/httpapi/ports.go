@@ -114,6 +114,7 @@ type Offboarding interface {
 	Report(ctx context.Context, j jobs.Job, to io.Writer) error
 	DeleteTenant(ctx context.Context, tenant, by string, again bool) (jobs.Job, error)
 	DeleteUser(ctx context.Context, tenant, user, by string, again bool) (jobs.Job, error)
+	RevokeUnstored(ctx context.Context, done jobs.Job) (jobs.Job, error)
 	Unrevoked(j jobs.Job) []wire.UnrevokedIntegration
 }
 
