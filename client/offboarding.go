@@ -12,7 +12,8 @@ import (
 
 // StartRevocation revokes the grants of many accounts. It returns at once; [Client.Revocation]
 // says how far that is. If the same accounts are being revoked, it returns that revocation.
-// Set n.Again to false, so that a repeated call ends no grant that was given since.
+// By default, it fails with [wire.CodeConflict] if an account was connected since an earlier revocation. Set n.After
+// to revoke such accounts too.
 func (c *Client) StartRevocation(ctx context.Context, n wire.NewRevocation) (wire.Revocation, error) {
 	return call[wire.Revocation](ctx, c, "POST", "/v1/revocations", nil, n)
 }

@@ -22,8 +22,9 @@ const (
 // NewRevocation is a request to revoke many grants. Its fields `tenant` and `integration` are the
 // *selection*, which says whose grants to revoke. Without them, the request selects all accounts. The
 // fields `again`, `after` and `once` decide whether a repeated request revokes the grants of customers who
-// have reconnected. Normally, send `again: false` for the first leak, and `after` for each later one.
-// Without any of the three fields, grantd starts a new revocation unless one with the same selection is
+// have reconnected. Normally, send none of them for the first leak, and `after` for each later one.
+// Without any of the three fields, the answer is 409 if a selected account was connected after an earlier
+// revocation that covered it. Otherwise grantd starts a new revocation, unless one with the same selection is
 // under way.
 //
 // It is the body of POST /v1/revocations. It selects accounts; without a field, all.
@@ -43,8 +44,7 @@ type NewRevocation struct {
 	// revocation with another selection, the answer is 409. With `true`, every request starts a new
 	// revocation, which also revokes the grants of customers who have reconnected.
 	//
-	// If it is nil, a new revocation begins unless one with the same selection is under way, or is open and
-	// Once is set.
+	// The comment of the type says what nil means.
 	Again *bool `json:"again,omitempty"`
 	// The id of an earlier revocation. Send it after another leak, to revoke the grants that customers have
 	// given since that revocation too. The request works like one with `again: false`, as if that revocation

@@ -2615,7 +2615,7 @@ export type NewMintedKey = {
 /** A catalogue entry to store. It has the same fields as an entry in a file, which docs/generated/catalogue-fields.md lists. With `extends`, it inherits the fields that it does not set from the named entry, and `null` removes an inherited field. Without `extends`, it needs a `name`. Unless it has `connect_by: values`, it also needs `token_url` or `issuer`. */
 export type NewProvider = Record<string, unknown>
 
-/** A request to revoke many grants. Its fields `tenant` and `integration` are the *selection*, which says whose grants to revoke. Without them, the request selects all accounts. The fields `again`, `after` and `once` decide whether a repeated request revokes the grants of customers who have reconnected. Normally, send `again: false` for the first leak, and `after` for each later one. Without any of the three fields, grantd starts a new revocation unless one with the same selection is under way. */
+/** A request to revoke many grants. Its fields `tenant` and `integration` are the *selection*, which says whose grants to revoke. Without them, the request selects all accounts. The fields `again`, `after` and `once` decide whether a repeated request revokes the grants of customers who have reconnected. Normally, send none of them for the first leak, and `after` for each later one. Without any of the three fields, the answer is 409 if a selected account was connected after an earlier revocation that covered it. Otherwise grantd starts a new revocation, unless one with the same selection is under way. */
 export type NewRevocation = {
   /** Select only the accounts of this tenant. */
   tenant?: string

@@ -3,6 +3,8 @@ package offboarding
 import (
 	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"log/slog"
 	"time"
 
@@ -105,6 +107,9 @@ const (
 	// revocation of the same selection, if there is one. Otherwise it begins a new one, or fails with
 	// [ErrConnectedSince].
 	KeepLaterGrants
+	// RefuseLaterGrants is like JoinRunning, but fails with [ErrConnectedSince] if an account was connected since an
+	// earlier revocation. So it neither revokes such a grant, nor succeeds without revoking it.
+	RefuseLaterGrants
 	// Again always begins a new revocation.
 	Again
 )
@@ -130,9 +135,19 @@ func (o *Offboarding) Revoke(ctx context.Context, r Revocation) (j jobs.Job, cre
 	case Again:
 		j, err = o.Jobs.AddRevocation(ctx, j)
 		return j, err == nil, err
-	default:
-		return o.Jobs.StartJob(ctx, j)
+	case RefuseLaterGrants:
+		earlier, err := o.earlier(ctx, r)
+		if err != nil {
+			return jobs.Job{}, false, err
+		}
+		if e, err := o.checkLaterGrants(ctx, earlier, j); errors.Is(err, ErrConnectedSince) {
+			return jobs.Job{}, false, fmt.Errorf(`%w. If this is another leak, add "after": %q`, err, e.ID)
+		} else if err != nil {
+			return jobs.Job{}, false, err
+		}
+	case JoinRunning:
 	}
+	return o.Jobs.StartJob(ctx, j)
 }
 
 // DeleteTenant starts the deletion of a tenant, or returns the one under way. If there is nothing

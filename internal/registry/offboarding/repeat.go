@@ -44,19 +44,29 @@ func (o *Offboarding) revokeGuarded(ctx context.Context, r Revocation, j jobs.Jo
 			return e, false, err
 		}
 	}
-	// The time of j precedes this check, and j leaves alone what is connected after its time.
-	for _, e := range slices.Backward(earlier) {
-		ref, found, err := o.connectedSince(ctx, e, j)
-		if err != nil {
-			return jobs.Job{}, false, err
-		}
-		if found {
-			return jobs.Job{}, false, fmt.Errorf("%w: %s is one of them, and was connected after revocation %s of %s. Nothing was revoked",
-				ErrConnectedSince, ref, e.ID, e.AskedAt.UTC().Format(time.RFC3339))
-		}
+	if _, err := o.checkLaterGrants(ctx, earlier, j); err != nil {
+		return jobs.Job{}, false, err
 	}
 	j, err = o.Jobs.AddRevocation(ctx, j)
 	return j, err == nil, err
+}
+
+// checkLaterGrants fails with [ErrConnectedSince] if j selects an account that was connected after an earlier
+// revocation of it, and then returns the newest such revocation. The time of j precedes this check, and j leaves
+// alone what is connected after its time.
+func (o *Offboarding) checkLaterGrants(ctx context.Context, earlier []jobs.Job, j jobs.Job) (jobs.Job, error) {
+	for _, e := range slices.Backward(earlier) {
+		switch ref, found, err := o.connectedSince(ctx, e, j); {
+		case err != nil:
+			return e, err
+		case found:
+			return e, fmt.Errorf("%w: %s is one of them, and was connected after revocation %s of %s. Nothing was revoked",
+				ErrConnectedSince, ref, e.ID, e.AskedAt.UTC().Format(time.RFC3339))
+		case e.SameAccounts(&j): // It covers whatever was connected since older ones.
+			return jobs.Job{}, nil
+		}
+	}
+	return jobs.Job{}, nil
 }
 
 // connectedSince looks for an account that both jobs select, and that was connected after the

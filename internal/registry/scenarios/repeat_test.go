@@ -60,3 +60,38 @@ func TestRepeatedDeletionSparesTheNextOwnerOfTheID(t *testing.T) {
 		})
 	}
 }
+
+func TestRepeatedRevocationNeitherRevokesNorIgnoresLaterGrants(t *testing.T) {
+	t.Parallel()
+	const request, acme = "POST /v1/revocations", `{"tenant":"acme"}`
+	for _, providerFails := range []bool{false, true} {
+		withRepeater(t, func(t *testing.T, c *nodetest.Cluster, send func(string, string, int) string) {
+			c.Connect("ann", "mail")
+			repeated := http.StatusCreated
+			if providerFails { // The first revocation stays under way.
+				c.Must(c.Provider.SetFaults(strict.Fault{Kind: strict.FaultStatus503, Endpoint: strict.EndpointRevoke}))
+				repeated = http.StatusOK
+			}
+			send(request, acme, http.StatusCreated)
+			send(request, acme, repeated)
+			list, err := c.Admin.Revocations(t.Context())
+			c.Must(err)
+			last := list.Revocations[0].ID
+
+			later := c.Connect("bob", "calendar")
+			for _, selection := range []string{acme, `{}`} {
+				if refusal := send(request, selection, http.StatusConflict); !strings.Contains(refusal, `\"after\": \"`+last) {
+					t.Errorf("the refusal gives no advice: %s", refusal)
+				}
+			}
+			send(request, `{"tenant":"globex"}`, http.StatusCreated)
+			send(request, `{"tenant":"acme","again":false}`, http.StatusOK)
+			c.Must(c.Provider.SetFaults())
+			if _, err := c.Admin.Token(t.Context(), "acme/calendar", 0); err != nil {
+				t.Fatalf("the later account: %v", err)
+			}
+			send(request, `{"tenant":"acme","after":"`+last+`"}`, http.StatusCreated)
+			c.AwaitRevoked(later)
+		})
+	}
+}

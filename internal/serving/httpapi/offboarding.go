@@ -58,8 +58,8 @@ func (a *api) startRevocation(req *request) error {
 	return req.json(http.StatusOK, revocationOf(j))
 }
 
-// repeatOf returns what a request wants done about earlier revocations. Programs that send neither
-// field count on a new revocation for each leak.
+// repeatOf returns what a request wants done about earlier revocations. A request that does not say
+// may be a repetition or another leak, so it is refused where that makes a difference.
 func repeatOf(in wire.NewRevocation) (offboarding.Repeat, error) {
 	again := in.Again != nil && *in.Again
 	switch {
@@ -69,8 +69,10 @@ func repeatOf(in wire.NewRevocation) (offboarding.Repeat, error) {
 		return offboarding.Again, nil
 	case in.Again != nil || in.After != "":
 		return offboarding.KeepLaterGrants, nil
+	case in.Once:
+		return offboarding.JoinRunning, nil
 	}
-	return offboarding.JoinRunning, nil
+	return offboarding.RefuseLaterGrants, nil
 }
 
 // listRevocations answers GET /v1/revocations.
