@@ -56,10 +56,17 @@ type DeleteOptions struct {
 	// Again deletes what has come since an earlier deletion. Without it, a repeated call changes nothing: it
 	// does not even revoke the minted keys and sessions that were made since.
 	Again bool
+	// IncludeTakenOver deletes a user although another person has taken over one of the user's accounts, and revokes
+	// that person's grant. It is only for users.
+	IncludeTakenOver bool
 }
 
 func (o DeleteOptions) query() url.Values {
-	return url.Values{"again": {strconv.FormatBool(o.Again)}}
+	q := url.Values{"again": {strconv.FormatBool(o.Again)}}
+	if o.IncludeTakenOver {
+		q.Set("include_taken_over", "true")
+	}
+	return q
 }
 
 // DeleteTenantWith is [Client.DeleteTenant] with options.
@@ -79,7 +86,7 @@ func (c *Client) TenantReceipt(ctx context.Context, tenant string, to io.Writer)
 
 // DeleteUser deletes the accounts, API keys, sessions and links of one user of a tenant, for good, and revokes
 // the grants. It returns at once; [Client.UserDeletion] says how far that is. It fails with [wire.CodeConflict]
-// if the user was deleted before and the id is in use again.
+// if the user was deleted before and the id is in use again, or if an account was taken over ([wire.ReasonTakenOver]).
 func (c *Client) DeleteUser(ctx context.Context, tenant, user string) (wire.TenantDeletion, error) {
 	return call[wire.TenantDeletion](ctx, c, "DELETE", userPath(tenant, user), nil, nil)
 }

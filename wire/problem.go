@@ -52,6 +52,10 @@ const ReasonWithdrawn = "withdrawn"
 // accepts the stored one.
 const ReasonSecretRefused = "client_secret_refused"
 
+// ReasonTakenOver is the reason of a [CodeConflict] that refuses to delete a user whose account another person has
+// taken over.
+const ReasonTakenOver = "taken_over"
+
 // ProblemType is the media type of a [Problem] (RFC 9457).
 const ProblemType = "application/problem+json"
 

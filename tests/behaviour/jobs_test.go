@@ -1,6 +1,7 @@
 package behaviour
 
 import (
+	"bytes"
 	"cmp"
 	"time"
 
@@ -34,13 +35,23 @@ func (p *player) deleteTenant(i int, s scriptStep) {
 }
 
 func (p *player) deleteUser(i int, s scriptStep) {
-	_, err := p.backend(i).DeleteUserWith(p.t.Context(), s.tenant(), s.trait("user"), client.DeleteOptions{Again: true})
+	everything := client.DeleteOptions{Again: true, IncludeTakenOver: p.accepts("include_taken_over")}
+	_, err := p.backend(i).DeleteUserWith(p.t.Context(), s.tenant(), s.trait("user"), everything)
 	p.replied(i, replyOf(err))
 	if !p.is(wayOut) && p.service() == "" {
 		p.must(err)
 	} else if err == nil {
 		p.follow(&job{scriptStep: s, step: i})
 	}
+}
+
+// accepts reports whether the installation knows a parameter or a field, which the previous release may not.
+func (p *player) accepts(name string) bool {
+	if p.c != nil {
+		return true
+	}
+	_, document := p.send(p.grantd.Transport(p.nodes[0]), "GET /openapi.json")
+	return bytes.Contains(document, []byte(`"`+name+`"`))
 }
 
 // follow hands a job to the judge, and waits a while for it. On the way out, later steps meet a job that is delayed.

@@ -43,7 +43,7 @@ the user's accounts, unless you add --include-taken-over.`,
 			if tenant == "" || user == "" {
 				return command.Usagef("TENANT and USER must not be empty")
 			}
-			with := client.DeleteOptions{Again: o.again}
+			with := client.DeleteOptions{Again: o.again, IncludeTakenOver: includeTakenOver}
 			return o.delete(ctx, in, c, deletionTarget{
 				kind: "user", name: user + " of " + tenant, accounts: client.AccountFilter{Tenant: tenant, User: user},
 				start:    func(ctx context.Context) (wire.TenantDeletion, error) { return c.DeleteUserWith(ctx, tenant, user, with) },
@@ -54,16 +54,15 @@ the user's accounts, unless you add --include-taken-over.`,
 					if accounts == 0 {
 						return warnIfUnknownUser(ctx, in, c, tenant, user)
 					}
-					return reviewTakeovers(ctx, in, c, tenant, user, includeTakenOver || o.dryRun)
+					return warnOfTakeovers(ctx, in, c, tenant, user)
 				},
 			})
 		},
 	}
 }
 
-// reviewTakeovers names the accounts of a user that another person has taken over. It refuses them unless they are
-// accepted, or the deletion has begun already.
-func reviewTakeovers(ctx context.Context, in *command.Input, c *client.Client, tenant, user string, isAccepted bool) error {
+// warnOfTakeovers names the accounts of a user that another person has taken over, or may have.
+func warnOfTakeovers(ctx context.Context, in *command.Input, c *client.Client, tenant, user string) error {
 	var certain, possible []string
 	for a, err := range c.AllAccounts(ctx, client.AccountFilter{Tenant: tenant, User: user, Limit: command.PageSize}) {
 		switch {
@@ -78,14 +77,10 @@ func reviewTakeovers(ctx context.Context, in *command.Input, c *client.Client, t
 	if len(possible) > 0 {
 		in.Warn([]string{"These accounts may have been taken over: " + strings.Join(possible, ", ") + ". " + connectiontext.UnnamedHolder})
 	}
-	if len(certain) == 0 {
-		return nil
+	if len(certain) > 0 {
+		in.Warn([]string{"Another person has taken over " + strings.Join(certain, ", ") + ". " + connectiontext.TakeoverConsequence + " " + connectiontext.TakeoverAdvice})
 	}
-	in.Warn([]string{"Another person has taken over " + strings.Join(certain, ", ") + ". " + connectiontext.TakeoverConsequence + " " + connectiontext.TakeoverAdvice})
-	if d, err := c.UserDeletion(ctx, tenant, user); isAccepted || err == nil && d.Stage != wire.StageDone {
-		return nil
-	}
-	return command.Usagef("nothing was deleted; to delete these accounts with the user, add --include-taken-over")
+	return nil
 }
 
 // warnIfUnknownUser warns of a user without accounts whose id may be mistyped. grantd has no list of users, so it

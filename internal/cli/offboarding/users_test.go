@@ -9,6 +9,7 @@ import (
 
 	"github.com/grantd/grantd/internal/cli/clitest"
 	"github.com/grantd/grantd/internal/cli/command"
+	"github.com/grantd/grantd/internal/operations/display/connectiontext"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -24,7 +25,11 @@ func userNode(t *testing.T, a wire.Account) (addr string, isDeleted *atomic.Bool
 	mux.HandleFunc("GET /v1/accounts", func(w http.ResponseWriter, _ *http.Request) {
 		clitest.Reply(w, 200, wire.AccountList{Accounts: []wire.Account{a}})
 	})
-	mux.HandleFunc("DELETE /v1/tenants/acme/users/ann", func(w http.ResponseWriter, _ *http.Request) {
+	mux.HandleFunc("DELETE /v1/tenants/acme/users/ann", func(w http.ResponseWriter, r *http.Request) {
+		if connectiontext.IsTakenOver(a) && r.FormValue("include_taken_over") != "true" {
+			clitest.Reply(w, 409, wire.Problem{Status: 409, Code: wire.CodeConflict, Reason: wire.ReasonTakenOver})
+			return
+		}
 		isDeleted.Store(true)
 		clitest.Reply(w, 200, done)
 	})

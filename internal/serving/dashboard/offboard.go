@@ -2,6 +2,7 @@ package dashboard
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"net/url"
 	"slices"
@@ -186,13 +187,16 @@ func (v *visit) offboard() error {
 		v.noteChange()
 	case !form.Has(waiverField) && !v.isAsShown(b.subject):
 		b.OffersWaiver = true
-	case slices.ContainsFunc(b.Takeovers.Certain, isUnconfirmed):
-		v.code, v.wrong = http.StatusConflict, "Nothing was deleted. Confirm each account that another person has taken over."
 	default:
-		if _, err := l.delete(v.r.Context(), v.api(), client.DeleteOptions{Again: b.Mark != ""}); err != nil {
+		isConfirmed := len(b.Takeovers.Certain) > 0 && !slices.ContainsFunc(b.Takeovers.Certain, isUnconfirmed)
+		_, err := l.delete(v.r.Context(), v.api(), client.DeleteOptions{Again: b.Mark != "", IncludeTakenOver: isConfirmed})
+		if err == nil {
+			return v.back(l.Path("deletion"), "")
+		}
+		if refusal, ok := errors.AsType[*client.Error](err); !ok || refusal.Reason != wire.ReasonTakenOver {
 			return err
 		}
-		return v.back(l.Path("deletion"), "")
+		v.code, v.wrong = http.StatusConflict, "Nothing was deleted. Confirm each account that another person has taken over."
 	}
 	return v.show("offboard", "Offboard "+v.nameLeaver(l)+"?", b)
 }

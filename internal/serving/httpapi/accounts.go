@@ -7,6 +7,7 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -69,6 +70,20 @@ func (req *request) checkImport(ctx context.Context, in *model.Import) error {
 		return err
 	}
 	return req.a.CheckTransfer(ctx, *in)
+}
+
+// findAccount returns the first account of a list that matches. It disregards the key's scope.
+func (req *request) findAccount(q model.Query, matches func(model.AccountView) bool) (_ model.Ref, found bool, err error) {
+	q.Limit = 100
+	for page, err := range listing.Pages(&req.ctx, q, req.a.Accounts.Accounts) {
+		if err != nil {
+			return model.Ref{}, false, err
+		}
+		if i := slices.IndexFunc(page.Accounts, matches); i >= 0 {
+			return page.Accounts[i].Ref, true, nil
+		}
+	}
+	return model.Ref{}, false, nil
 }
 
 // scoped returns the error of an import without the reason that describes the existing account, if

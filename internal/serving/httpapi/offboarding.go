@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/operations/display/connectiontext"
 	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/internal/registry/offboarding"
 	"github.com/grantd/grantd/wire"
@@ -167,7 +168,11 @@ func (a *api) deleteTenant(req *request) error {
 	if err != nil {
 		return err
 	}
-	values, err := req.query("again")
+	allowed := []string{"again"}
+	if user != "" {
+		allowed = append(allowed, "include_taken_over")
+	}
+	values, err := req.query(allowed...)
 	if err != nil {
 		return err
 	}
@@ -175,7 +180,16 @@ func (a *api) deleteTenant(req *request) error {
 	if err != nil {
 		return err
 	}
+	includeTakenOver, err := flagOf(values, "include_taken_over")
+	if err != nil {
+		return err
+	}
 	req.account.Tenant, req.user = tenant, user
+	if user != "" && !includeTakenOver { // A tenant's successors leave with it.
+		if err := req.checkTakeovers(tenant, user); err != nil {
+			return err
+		}
+	}
 	var j jobs.Job
 	if user == "" {
 		j, err = a.Offboarding.DeleteTenant(&req.ctx, tenant, req.key.ID, again)
@@ -193,6 +207,24 @@ func (a *api) deleteTenant(req *request) error {
 		return err
 	}
 	return req.deletion(j)
+}
+
+// checkTakeovers refuses to begin the deletion of a user whose account another person has taken over.
+func (req *request) checkTakeovers(tenant, user string) error {
+	if j, err := req.a.Registry.Jobs.UserDeletion(tenant, user); err == nil && j.Stage != jobs.StageDone {
+		return nil
+	}
+	ref, found, err := req.findAccount(model.Query{Tenant: tenant, Match: model.Match{User: user}}, func(a model.AccountView) bool {
+		return connectiontext.IsTakenOver(req.accountOf(a))
+	})
+	if !found {
+		return err
+	}
+	const detail = "Another person has taken over %s, so nothing was deleted. %s %s To delete such accounts with the user, add ?include_taken_over=true."
+	return &problem{
+		kind: kind{wire.CodeConflict, http.StatusConflict, "An account was taken over", 0}, reason: wire.ReasonTakenOver,
+		detail: fmt.Sprintf(detail, ref, connectiontext.TakeoverConsequence, connectiontext.TakeoverAdvice),
+	}
 }
 
 // getTenantDeletion answers GET /v1/tenants/{tenant}/deletion.
