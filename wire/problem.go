@@ -56,6 +56,10 @@ const ReasonSecretRefused = "client_secret_refused"
 // taken over.
 const ReasonTakenOver = "taken_over"
 
+// ReasonEndangersAccounts is the reason of a [CodeConflict] that refuses a change of an integration after which its
+// OAuth accounts may stop working.
+const ReasonEndangersAccounts = "endangers_accounts"
+
 // ProblemType is the media type of a [Problem] (RFC 9457).
 const ProblemType = "application/problem+json"
 

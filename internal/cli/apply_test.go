@@ -163,6 +163,21 @@ func TestApplyGuardsConnectedAccounts(t *testing.T) {
 	p.run("apply -f FILE --endanger-accounts", 0, "Applied")
 }
 
+func TestCommandsConfirmAnotherClientForOAuthAccounts(t *testing.T) {
+	p := newPipeline(t)
+	p.write(appliedFile)
+	p.run("apply -f FILE", 0)
+	p.variables[envvar.AccessToken] = "the-access-token"
+	p.run("import acme/crm --integration crm", 0)
+	p.run("integrations put crm --client-id second", 2, "--yes")
+	p.run(checkDrift, 0)
+	p.run("integrations put crm --client-id second --yes", 0, "second")
+	p.run("apply -f FILE --endanger-accounts", 0, "Applied")
+	p.run(checkDrift, 0)
+	p.write(appliedFile, "display_name: App", "endanger_accounts: true")
+	p.run("apply -f FILE", 1, "each later run")
+}
+
 func TestApplyFinishesWhatWasInterrupted(t *testing.T) {
 	p := newPipeline(t)
 	node, _ := url.Parse(p.variables[envvar.Addr])

@@ -47,6 +47,9 @@ func (p *player) editIntegration(i int, s scriptStep) {
 	p.must(json.Unmarshal(body, &fields))
 	p.must(json.Unmarshal([]byte(integrationEdits[cmp.Or(s.trait("change"), "nothing")]), &fields))
 	maps.DeleteFunc(fields, func(_ string, value any) bool { return value == nil })
+	if s.trait("change") == "client" && p.accepts("endanger_accounts") {
+		fields["endanger_accounts"] = true
+	}
 	body, err := json.Marshal(fields)
 	p.must(err)
 	status, _ := p.send(withETag, "PUT /v1/integrations/market "+string(body))

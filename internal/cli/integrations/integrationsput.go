@@ -6,6 +6,7 @@ import (
 	"crypto/x509"
 	"encoding/json"
 	"encoding/pem"
+	"errors"
 	"fmt"
 	"maps"
 	"reflect"
@@ -58,9 +59,9 @@ none is given, an existing integration keeps its secret.
 The secret with which the provider signs its webhooks comes from $` + envvar.SigningSecret + `. If that is
 empty, an existing integration keeps its signing secret.
 
-Refresh tokens work only with the OAuth client to which they were issued. If you change the
-client id, every account must be reconnected when its next refresh is due. On a terminal, the
-command asks you to confirm such a change. In a script, it prints a warning.
+Grants work only with the OAuth client and the server that issued them. If the integration has
+active OAuth accounts, the command therefore asks you to confirm another client id, token URL,
+issuer or MCP server. In a script, such a change needs --yes.
 
 With --tenant, the integration belongs to that tenant alone, and takes the place of the common
 integration ID in its links and sessions.`,
@@ -92,16 +93,24 @@ integration ID in its links and sessions.`,
 				return err
 			}
 			var entry wire.Provider
-			i, err := Edit(ctx, c, in.Arg(), func(old *wire.Integration) (wire.NewIntegration, error) {
+			var isConfirmed bool
+			change := func(old *wire.Integration) (wire.NewIntegration, error) {
 				n, err := o.change(in, old, given)
 				if err == nil && o.provider != "" && o.provider != wire.ProviderCustom {
 					entry, _ = c.Provider(ctx, o.provider) // storing the integration reports an unknown provider
 				}
-				if err == nil && !o.yes && old != nil {
-					err = confirmClient(ctx, in, c, *old, n.ClientID)
-				}
+				n.EndangerAccounts = isConfirmed
 				return n, err
-			})
+			}
+			i, err := Edit(ctx, c, in.Arg(), change)
+			if endangersAccounts(err) {
+				in.Warn([]string{endangeredWarning})
+				if err := in.Confirm(o.yes, "Change "+in.Arg()+" anyway?"); err != nil {
+					return err
+				}
+				isConfirmed = true
+				i, err = Edit(ctx, c, in.Arg(), change)
+			}
 			if err != nil {
 				return err
 			}
@@ -179,31 +188,19 @@ func Edit(ctx context.Context, c *client.Client, id string, change func(old *wir
 			return wire.Integration{}, err
 		}
 		i, err := c.PutIntegration(ctx, id, n)
-		if client.CodeOf(err) != wire.CodeConflict || try == editTries {
+		if client.CodeOf(err) != wire.CodeConflict || endangersAccounts(err) || try == editTries {
 			return i, err
 		}
 	}
 }
 
-// confirmClient warns about the effect of a new client id on existing accounts, and
-// asks whether to continue. Without a terminal it only warns.
-func confirmClient(ctx context.Context, in *command.Input, c *client.Client, old wire.Integration, clientID string) error {
-	if clientID == "" || clientID == old.ClientID { // "": one is found, or kept
-		return nil
-	}
-	id := in.Arg()
-	for a, err := range c.AllAccounts(ctx, client.AccountFilter{Integration: id, State: wire.StateActive, Limit: command.PageSize}) {
-		if err != nil {
-			return err
-		}
-		if a.Type != wire.TypeOAuth2 || a.Integration != id { // the list also has the accounts of tenants' own integrations
-			continue
-		}
-		fmt.Fprintf(in.Stderr, "grantd: warning: refresh tokens work only with the client that they were issued to. With another client id, each account of %s must be authorised again when its next refresh is due. If the change was a mistake, restore the old client id; grantd then tries the refused accounts again where that is safe.\n", output.Plain(id))
-		return in.Ask("Give " + id + " another client id?")
-	}
-	return nil
+func endangersAccounts(err error) bool {
+	refusal, ok := errors.AsType[*client.Error](err)
+	return ok && refusal.Reason == wire.ReasonEndangersAccounts
 }
+
+const endangeredWarning = "grants work only with the OAuth client and the server that issued them. After this change, each OAuth account may " +
+	"have to be reconnected when its next refresh is due. If you undo the change, grantd tries the refused accounts again where that is safe."
 
 // given reads the secret and the files that the flags name, and refuses combinations of
 // flags that are not possible.

@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
+	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -145,33 +147,40 @@ func TestASigningSecretComesOnlyFromTheEnvironment(t *testing.T) {
 // TestAnotherClientOfAnIntegrationIsNotPutUnseen: its accounts would need to be
 // authorised again, one after the other.
 func TestAnotherClientOfAnIntegrationIsNotPutUnseen(t *testing.T) {
-	f := grantd.NewFakeServer(t)
-	put := func(terminal bool, answer string, args ...string) (code int, told string, done bool) {
-		var stderr bytes.Buffer
-		code = grantd.RunIn(t.Context(), append([]string{"integrations", "put"}, args...), command.Env{
-			Stdin: strings.NewReader(answer), Stdout: &bytes.Buffer{}, Stderr: &stderr, StdinTerminal: terminal,
-			ReadPassword: func() (string, error) { return "", nil },
-			Environ:      []string{envvar.Addr + "=" + f.URL, envvar.Key + "=" + clitest.Key},
-		})
-		return code, stderr.String(), f.Last(t).Method == "PUT"
-	}
-	const warning = "must be authorised again"
-	other := []string{"demo", "--provider", "custom", "--client-id", "c2"}
-	for answer, want := range map[string]bool{"y\n": true, "n\n": false} {
-		if code, told, done := put(true, answer, other...); done != want || (code == command.ExitDone) != want || !strings.Contains(told, warning) {
-			t.Errorf("%q on a terminal: exit %d, put %v, stderr %q", answer, code, done, told)
-		}
-	}
-	if code, told, done := put(false, "", other...); code != command.ExitDone || !done || !strings.Contains(told, warning) {
-		t.Errorf("in a script: exit %d, put %v, stderr %q", code, done, told)
-	}
-	for what, args := range map[string][]string{
-		"--yes":                      append(other, "--yes"),
-		"the same client":            {"demo", "--provider", "custom", "--client-id", "c1"},
-		"an integration that is new": {"new", "--provider", "custom", "--client-id", "c2"},
+	for _, c := range []struct {
+		terminal      bool
+		answer, flags string
+		warns, isPut  bool
+	}{
+		{true, "y\n", "--client-id c2", true, true},
+		{true, "n\n", "--client-id c2", true, false},
+		{false, "", "--client-id c2", true, false},
+		{false, "", "--client-id c2 --yes", true, true},
+		{false, "", "--client-id c1", false, true},
 	} {
-		if _, told, done := put(true, "", args...); !done || strings.Contains(told, warning) {
-			t.Errorf("%s: put %v, stderr %q", what, done, told)
+		var isPut atomic.Bool
+		mux := http.NewServeMux()
+		stored := json.RawMessage(`{"id":"demo","provider":"custom","client_id":"c1"}`)
+		mux.HandleFunc("GET /v1/integrations/demo", func(w http.ResponseWriter, _ *http.Request) { clitest.Reply(w, 200, stored) })
+		mux.HandleFunc("PUT /v1/integrations/demo", func(w http.ResponseWriter, r *http.Request) {
+			var n wire.NewIntegration
+			if err := json.NewDecoder(r.Body).Decode(&n); err != nil || n.ClientID != "c1" && !n.EndangerAccounts {
+				clitest.Reply(w, 409, wire.Problem{Status: 409, Code: wire.CodeConflict, Reason: wire.ReasonEndangersAccounts})
+				return
+			}
+			isPut.Store(true)
+			clitest.Reply(w, 200, stored)
+		})
+		node := httptest.NewServer(mux)
+		t.Cleanup(node.Close)
+		var stderr bytes.Buffer
+		code := grantd.RunIn(t.Context(), strings.Fields("integrations put demo "+c.flags), command.Env{
+			Stdin: strings.NewReader(c.answer), Stdout: &bytes.Buffer{}, Stderr: &stderr, StdinTerminal: c.terminal,
+			ReadPassword: func() (string, error) { return "", nil },
+			Environ:      []string{envvar.Addr + "=" + node.URL, envvar.Key + "=" + clitest.Key},
+		})
+		if isPut.Load() != c.isPut || (code == command.ExitDone) != c.isPut || strings.Contains(stderr.String(), "reconnected") != c.warns {
+			t.Errorf("%+v: exit %d, put %v, stderr %q", c, code, isPut.Load(), &stderr)
 		}
 	}
 }

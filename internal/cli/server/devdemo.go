@@ -157,7 +157,11 @@ func (d *demo) register(ctx context.Context, c *client.Client) error {
 	if err != nil {
 		return err
 	}
-	change := func(old *wire.Integration) (wire.NewIntegration, error) { return d.keepChanges(n, old), nil }
+	change := func(old *wire.Integration) (wire.NewIntegration, error) {
+		next := d.keepChanges(n, old)
+		next.EndangerAccounts = true // The provider may have another port than in the earlier run.
+		return next, nil
+	}
 	if _, err := integrations.Edit(ctx, c, demoIntegration, change); err != nil {
 		return fmt.Errorf("register the demo provider: %w", err)
 	}

@@ -37,7 +37,7 @@ func (p *Plan) Apply(ctx context.Context, api *client.Client, mayEndanger bool) 
 		}
 	}
 	for _, s := range p.Steps {
-		said, err := s.take(ctx, api, p.Set)
+		said, err := s.take(ctx, api, p.Set, mayEndanger)
 		for _, w := range said {
 			warnings = append(warnings, s.Name()+": "+w)
 		}
@@ -50,7 +50,7 @@ func (p *Plan) Apply(ctx context.Context, api *client.Client, mayEndanger bool) 
 
 func isNotFound(err error) bool { return client.CodeOf(err) == wire.CodeNotFound }
 
-func (s Step) take(ctx context.Context, api *client.Client, set string) (warnings []string, err error) {
+func (s Step) take(ctx context.Context, api *client.Client, set string, mayEndanger bool) (warnings []string, err error) {
 	if s.Action == wire.SetupDelete {
 		if err = s.delete(ctx, api); isNotFound(err) {
 			return nil, nil
@@ -58,7 +58,7 @@ func (s Step) take(ctx context.Context, api *client.Client, set string) (warning
 		return nil, err
 	}
 	if s.put {
-		warnings, err = s.store(ctx, api)
+		warnings, err = s.store(ctx, api, mayEndanger)
 		if refusal, ok := errors.AsType[*client.Error](err); ok {
 			refusal.Detail = s.object.redact(refusal.Detail)
 		}
@@ -71,7 +71,7 @@ func (s Step) take(ctx context.Context, api *client.Client, set string) (warning
 	})
 }
 
-func (s Step) store(ctx context.Context, api *client.Client) (warnings []string, err error) {
+func (s Step) store(ctx context.Context, api *client.Client, mayEndanger bool) (warnings []string, err error) {
 	switch s.Kind {
 	case wire.SetupProviders:
 		_, err = send(s.object, func(fields map[string]json.RawMessage) (wire.Provider, error) {
@@ -83,7 +83,7 @@ func (s Step) store(ctx context.Context, api *client.Client) (warnings []string,
 			if !slices.ContainsFunc(s.Changes, func(c wire.SetupChange) bool { return c.Field == "client_key" }) {
 				n.ClientKey = "" // A generated key would be generated again.
 			}
-			n.Version = s.Version
+			n.Version, n.EndangerAccounts = s.Version, mayEndanger
 			return api.PutIntegration(ctx, s.ID, n)
 		})
 		if stored.State == wire.IntegrationMisconfigured {

@@ -25,6 +25,9 @@ const fieldReinstate = "reinstate"
 // fieldSkipSecretCheck is not for files, where it would also let each later typo pass.
 const fieldSkipSecretCheck = "skip_secret_check"
 
+// fieldEndangerAccounts is not for files, where it would also let each later change pass.
+const fieldEndangerAccounts = "endanger_accounts"
+
 // kindFields returns the fields of a kind of object. Package wire is their one source.
 func kindFields(kind string) fieldTypes {
 	switch kind {
@@ -44,6 +47,7 @@ func kindFields(kind string) fieldTypes {
 	} else {
 		maps.Copy(fields, fieldsOf(reflect.TypeFor[wire.NewIntegration]()))
 		delete(fields, fieldSkipSecretCheck)
+		delete(fields, fieldEndangerAccounts)
 	}
 	return fields
 }

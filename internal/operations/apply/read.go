@@ -232,6 +232,9 @@ func (r *reader) readObject(kind string, m member) {
 		if name == fieldSkipSecretCheck {
 			r.wrong(f.key, "skip_secret_check would hold for each later run too; use grantd integrations rotate-secret --skip-secret-check once")
 		}
+		if name == fieldEndangerAccounts {
+			r.wrong(f.key, "endanger_accounts would hold for each later run too; use grantd apply --endanger-accounts once")
+		}
 		o.lines[name] = f.key.Line
 		o.fields[name] = field{r, o, name}.value(f.value, cmp.Or(types[name], anyType), 0)
 	}

@@ -134,6 +134,22 @@ func (p *Preview) PutMCP(id, address string, spec integration.Spec) (endangers b
 	return endangers, cmp.Or(p.store.checkIntegrationID(id), integration.CheckPages(spec))
 }
 
+// Endangers previews one change, and reads no other integration. mcpURL is empty unless the integration is to be that
+// of an MCP server. An invalid change endangers nothing, because it is not stored.
+func (st *Store) Endangers(id, mcpURL string, spec integration.Spec) bool {
+	p := Preview{store: st, specs: map[string]integration.Spec{}}
+	endangers, err := p.Put(id, mcpURL, spec)
+	return endangers && err == nil
+}
+
+// Put is [Preview.PutMCP] if mcpURL is set, and otherwise [Preview.PutIntegration].
+func (p *Preview) Put(id, mcpURL string, spec integration.Spec) (endangers bool, err error) {
+	if mcpURL != "" {
+		return p.PutMCP(id, mcpURL, spec)
+	}
+	return p.PutIntegration(id, spec)
+}
+
 // DeleteIntegration leaves an integration out of the later checks.
 func (p *Preview) DeleteIntegration(id string) { delete(p.specs, id) }
 

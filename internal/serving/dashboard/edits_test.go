@@ -91,7 +91,7 @@ func wantsPage(t *testing.T, page *httptest.ResponseRecorder, status int, texts 
 // operatorOfSoundWorld is at a world whose integration github is saved without warnings.
 func operatorOfSoundWorld(t *testing.T) *apitest.Person {
 	w, p := worldWithWebhook(t)
-	const github = `{"provider":"github","client_id":"c","client_secret":"the stored secret","scopes":["repo"],"skip_secret_check":true}`
+	const github = `{"provider":"github","client_id":"c-github","client_secret":"the stored secret","scopes":["repo"],"skip_secret_check":true}`
 	if rec := w.Call("PUT", "/v1/integrations/github", apitest.AdminKey, github); rec.Code != http.StatusOK {
 		t.Fatalf("%d %s", rec.Code, rec.Body)
 	}
@@ -106,7 +106,7 @@ func TestTwoTabsEditOneThing(t *testing.T) {
 		theirs, mine change
 	}{
 		"two fields of an integration": {github + "/edit", github + "/edit", change{"scopes", "repo\r\ngist"}, change{"return_origins", "https://mine.example"}},
-		"one field of an integration":  {github + "/edit", github + "/edit", change{"client_id", "theirs"}, change{"client_id", "mine"}},
+		"one field of an integration":  {github + "/edit", github + "/edit", change{"return_origins", "https://theirs.example"}, change{"return_origins", "https://mine.example"}},
 		"a box and the settings":       {github + "/edit", github + "/edit", change{"omit_names", "yes"}, change{"scopes", "gist"}},
 		"two fields of the branding":   {github, github + "/branding", change{"color", "#112233"}, change{"display_name", "Mine"}},
 		"one field of the branding":    {github, github + "/branding", change{"display_name", "Theirs"}, change{"display_name", "Mine"}},

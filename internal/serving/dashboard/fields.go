@@ -68,6 +68,12 @@ func (v *visit) refuse(err error) {
 		v.fault(fields["client_secret"], "The provider refuses this secret, and accepts the stored one. Copy it again, or tick “Store it without a check”.")
 		return
 	}
+	if e, ok := errors.AsType[*client.Error](err); ok && e.Reason == wire.ReasonEndangersAccounts {
+		const why = "Grants work only with the OAuth client and the server that issued them."
+		v.code, v.faults = http.StatusConflict, map[string]string{"endanger_accounts": why}
+		v.wrong = "Nothing was saved, because connected accounts may stop working. If the change is right, tick “Save anyway”."
+		return
+	}
 	var text string
 	if v.code, text = explain(err); v.code == http.StatusBadRequest {
 		if f, ok := v.fieldIn(text); ok {

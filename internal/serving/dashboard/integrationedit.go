@@ -191,6 +191,7 @@ func (v *visit) saveIntegration() error {
 	}
 	n.ClientSecret, n.ClientKey = wire.Secret(form.Get("secret")), wire.Secret(strings.TrimSpace(form.Get("client_key")))
 	n.SkipSecretCheck = form.Has("skip_secret_check")
+	n.EndangerAccounts = form.Has("endanger_accounts")
 	n.SigningSecret = wire.Secret(form.Get("signing_secret"))
 	if form.Has("scopes") && !slices.Equal(strings.Fields(form.Get("scopes")), strings.Fields(strings.Join(n.Scopes, " "))) {
 		n.Scopes = clean.Scopes(form.Get("scopes")) // unchanged scopes are not split again, because some contain blanks

@@ -31,3 +31,17 @@ func TestBothFormsTryANewSecret(t *testing.T) {
 		}
 	}
 }
+
+func TestAnotherClientIsSavedOnlyWithConfirmation(t *testing.T) {
+	const form, box = "/ui/integrations/github/edit", `name="endanger_accounts"`
+	w := apitest.NewWorld(t)
+	p := w.SignIn(t, apitest.AdminKey)
+	p.SeesNot(form, box)
+	if rec := p.Post(form, "client_id", "other"); rec.Code != 409 || !strings.Contains(rec.Body.String(), box) {
+		t.Errorf("without the box: %d %s", rec.Code, apitest.TextOf(rec))
+	}
+	rec := p.Post(form, "client_id", "other", "endanger_accounts", "yes")
+	if in, _ := w.Registry.Integrations.Integration("github"); in.ClientID != "other" {
+		t.Errorf("with the box: %d %s", rec.Code, apitest.TextOf(rec))
+	}
+}

@@ -34,6 +34,9 @@ func (a *api) putIntegration(req *request) error {
 		return err
 	}
 	n.Version = req.r.Header.Get("If-Match")
+	if err := req.checkEndangered(id, n); err != nil {
+		return err
+	}
 	warnings, err := a.trySecret(req, id, n)
 	if err != nil {
 		return err
@@ -51,6 +54,26 @@ func (a *api) putIntegration(req *request) error {
 		req.setLocation("/v1/integrations/" + url.PathEscape(id))
 	}
 	return req.integration(status, in, append(warnings, in.Warnings()...)...)
+}
+
+// checkEndangered refuses a change after which the integration's grants may stop working. Other credentials do not
+// belong to one OAuth client, and work again as soon as the settings are right.
+func (req *request) checkEndangered(id string, n wire.NewIntegration) error {
+	if n.EndangerAccounts || !req.a.Registry.Integrations.Endangers(id, n.MCPURL, specOf(n)) {
+		return nil
+	}
+	_, tenant := ownerOf(id)
+	_, found, err := req.findAccount(model.Query{Tenant: tenant, Integration: id, State: model.StateActive}, func(a model.AccountView) bool {
+		return a.Kind == model.KindOAuth2
+	})
+	if !found {
+		return err
+	}
+	return &problem{
+		kind: kind{wire.CodeConflict, http.StatusConflict, "The change endangers accounts", 0}, reason: wire.ReasonEndangersAccounts,
+		detail: "The integration has active OAuth accounts, whose grants work only with the client and the server that issued them, so nothing was changed. " +
+			`To change clients, move the accounts with grantd link --move. To store the change anyway, or to undo a wrong one, add "endanger_accounts": true.`,
+	}
 }
 
 // providerLookup finds an entry of the catalogue.

@@ -24,7 +24,7 @@ func TestEverySettingOfAnIntegrationSurvives(t *testing.T) {
 	// These stay at the server.
 	sent.ClientSecret, sent.ClientKey, sent.DPoPKey, sent.ClientCertificate, sent.MCPURL = "", "", "", "", ""
 	sent.SigningSecret = ""
-	sent.SkipSecretCheck = false
+	sent.SkipSecretCheck, sent.EndangerAccounts = false, false
 	if got := shown.Edit(); !reflect.DeepEqual(got, sent) {
 		t.Errorf("sent  %+v\nedits %+v", sent, got)
 	}

@@ -41,7 +41,7 @@ func signedWebhook(body string) string {
 func withWebhooks(t *testing.T, more ...string) *apitest.World {
 	t.Helper()
 	w := withTeam(t, more...)
-	if rec := w.Call("PUT", "/v1/integrations/github", apitest.AdminKey, `{"provider":"github","client_id":"c",`+signsWebhooks+`}`); rec.Code != http.StatusOK {
+	if rec := w.Call("PUT", "/v1/integrations/github", apitest.AdminKey, `{"provider":"github","client_id":"c-github",`+signsWebhooks+`}`); rec.Code != http.StatusOK {
 		t.Fatal(rec.Body)
 	}
 	return w

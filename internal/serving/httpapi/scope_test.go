@@ -192,7 +192,7 @@ func TestKeyOfSomeIntegrationsCannotChangeOthers(t *testing.T) {
 		{"POST", "/v1/cluster/nodes/n2/drain", "", http.StatusForbidden},
 		{"GET", "/v1/debug/pprof/heap", "", http.StatusForbidden},
 		{"GET", "/v1/cluster", "", http.StatusOK},
-		{"PUT", "/v1/integrations/github", `{"provider":"github","client_id":"x"}`, http.StatusOK},
+		{"PUT", "/v1/integrations/github", `{"provider":"github","client_id":"c-github"}`, http.StatusOK},
 	} {
 		if rec := w.Call(c.method, c.path, some, c.body); rec.Code != c.status {
 			t.Errorf("%s %s: %d %s", c.method, c.path, rec.Code, rec.Body)

@@ -212,12 +212,8 @@ func (p *planner) integration(step *wire.SetupStep, body []byte) (declaration, e
 	if err != nil {
 		return nil, err
 	}
-	spec, endangers := specOf(n), false
-	if n.MCPURL != "" {
-		endangers, err = p.preview.PutMCP(step.ID, n.MCPURL, spec)
-	} else {
-		endangers, err = p.preview.PutIntegration(step.ID, spec)
-	}
+	spec := specOf(n)
+	endangers, err := p.preview.Put(step.ID, n.MCPURL, spec)
 	if err != nil {
 		return nil, err
 	}
