@@ -236,8 +236,9 @@ type NewAccount struct {
 	ID          string `json:"id,omitempty" clean:"name" form:"id"`
 	DisplayName string `json:"name,omitempty" clean:"line" ref:"DisplayName"` // empty: unchanged
 	// The id of the account's integration.
-	Integration string      `json:"integration" clean:"name" form:"integration"`
-	Credentials Credentials `json:"credentials"`
+	Integration string `json:"integration" clean:"name" form:"integration"`
+	// Leave it out only if the integration's `api_credential` is `none`.
+	Credentials Credentials `json:"credentials,omitzero"`
 	// Your application's id of the person to whom a new account belongs, such as an e-mail address or a UUID.
 	// It is compared exactly. By default, a new account gets the user of the API key, and is shared by the
 	// tenant if the key has none. An existing account keeps its user; if you name another one, the answer is

@@ -144,7 +144,7 @@ type Provider struct {
 	// after the word `Basic`, as in `Authorization: Basic {username}:{password}`, grantd fills in the
 	// values and then encodes everything after that word in Base64. Write `none` for an API that takes
 	// no credential. The entry then has `connect_by: values` and no `inputs`, and its accounts are
-	// imported with the API key `none`. Default: The header `Authorization`.
+	// imported without `credentials`. Default: The header `Authorization`.
 	APICredential string `json:"api_credential,omitempty"`
 	// Headers that identify your application to the API, such as `Client-Id: "{client_id}"`. A value
 	// can contain `{client_id}`, `{client_secret}` and variables. A header is left out if one of these

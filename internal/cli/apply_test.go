@@ -178,6 +178,15 @@ func TestCommandsConfirmAnotherClientForOAuthAccounts(t *testing.T) {
 	p.run("apply -f FILE", 1, "each later run")
 }
 
+func TestImportNeedsNoSecretForAnAPIThatTakesNone(t *testing.T) {
+	p := newPipeline(t)
+	p.write(appliedFile)
+	p.run("apply -f FILE", 0)
+	p.run("integrations put open --provider custom --set connect_by=values --set api_credential=none --set api_base_url=https://open.example", 0)
+	p.run("import acme/open --integration open", 0, "active")
+	p.run("import acme/crm --integration crm", 2, "no token")
+}
+
 func TestApplyFinishesWhatWasInterrupted(t *testing.T) {
 	p := newPipeline(t)
 	node, _ := url.Parse(p.variables[envvar.Addr])

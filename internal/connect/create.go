@@ -88,7 +88,7 @@ func (c *Connect) Create(ctx context.Context, n NewLink) (Created, error) {
 		return Created{}, err
 	}
 	if in.takesNoCredential() {
-		return Created{}, invalid("integration " + in.ID + " takes no credential, so nobody has anything to connect; import an account with the API key none")
+		return Created{}, invalid("integration " + in.ID + " takes no credential, so nobody has anything to connect; import an account without credentials")
 	}
 	if !in.hasPage() {
 		return Created{}, missingEndpoint("authorization_url", in)

@@ -3,6 +3,8 @@ package moving
 import (
 	"context"
 	"fmt"
+	"reflect"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/pflag"
@@ -13,6 +15,7 @@ import (
 	"github.com/grantd/grantd/internal/cli/command/envvar"
 	"github.com/grantd/grantd/internal/cli/command/flags"
 	"github.com/grantd/grantd/internal/operations/moving/importing"
+	"github.com/grantd/grantd/internal/providers/catalog"
 	"github.com/grantd/grantd/internal/util/input/clean"
 	"github.com/grantd/grantd/wire"
 )
@@ -82,6 +85,9 @@ option that accepts it. With --verify, the first accounts are also tried at the 
 			if err != nil {
 				return err
 			}
+			if account.Credentials.Type == "" && !takesNoCredential(ctx, c, account.Integration) {
+				return checkImportSecrets(wire.Credentials{Type: o.kind}, in.Arg() == "")
+			}
 			// Afterwards, grantd may already be spending a token that it has just taken.
 			whyKept := importing.WhyKept(ctx, c, &account)
 			a, err := c.CreateAccount(ctx, account)
@@ -106,7 +112,7 @@ func notRevived(account wire.NewAccount) string {
 	return "The account still needs its owner: grantd knows these credentials, and they were refused or are spent. If the integration's client was wrong and is corrected now, add --retry-dead."
 }
 
-// account returns the account to send.
+// account returns the account to send. It has no credentials if neither a type nor a secret is given.
 func (o *importFlags) account(in *command.Input) (wire.NewAccount, error) {
 	var a wire.NewAccount
 	name := in.Arg()
@@ -126,7 +132,8 @@ func (o *importFlags) account(in *command.Input) (wire.NewAccount, error) {
 	if o.integration != "" {
 		a.Integration = o.integration
 	}
-	if a.Credentials.Type == "" || in.HasFlag["type"] {
+	isUntyped := a.Credentials.Type == "" && !in.HasFlag["type"]
+	if isUntyped || in.HasFlag["type"] {
 		a.Credentials.Type = o.kind
 	}
 	if o.scopes != "" {
@@ -155,7 +162,20 @@ func (o *importFlags) account(in *command.Input) (wire.NewAccount, error) {
 			return a, err
 		}
 	}
+	if isUntyped && reflect.DeepEqual(a.Credentials, wire.Credentials{Type: o.kind}) {
+		a.Credentials = wire.Credentials{}
+	}
 	return a, checkImportSecrets(a.Credentials, name == "")
+}
+
+// takesNoCredential reports whether the API of an integration is known to take no credential.
+func takesNoCredential(ctx context.Context, c *client.Client, id string) bool {
+	in, err := c.Integration(ctx, id)
+	if own, ok := in.Settings["api_credential"]; ok || err != nil {
+		return string(own) == strconv.Quote(catalog.NoCredential)
+	}
+	entry, err := c.Provider(ctx, in.Provider)
+	return err == nil && entry.APICredential == catalog.NoCredential
 }
 
 // splitTarget reads the argument TENANT[/ID].

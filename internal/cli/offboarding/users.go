@@ -46,7 +46,9 @@ the user's accounts, unless you add --include-taken-over.`,
 			with := client.DeleteOptions{Again: o.again, IncludeTakenOver: includeTakenOver}
 			return o.delete(ctx, in, c, deletionTarget{
 				kind: "user", name: user + " of " + tenant, accounts: client.AccountFilter{Tenant: tenant, User: user},
-				start:    func(ctx context.Context) (wire.TenantDeletion, error) { return c.DeleteUserWith(ctx, tenant, user, with) },
+				start: func(ctx context.Context) (wire.TenantDeletion, error) {
+					return c.DeleteUserWith(ctx, tenant, user, with)
+				},
 				progress: func(ctx context.Context) (wire.TenantDeletion, error) { return c.UserDeletion(ctx, tenant, user) },
 				receipt:  func(ctx context.Context, to io.Writer) error { return c.UserReceipt(ctx, tenant, user, to) },
 

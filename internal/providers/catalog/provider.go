@@ -200,7 +200,7 @@ type Provider struct {
 	// replace. If you write a colon or `{token}` after the word `Basic`, as in `Authorization: Basic
 	// {username}:{password}`, grantd fills in the values and then encodes everything after that word in Base64.
 	// Write `none` for an API that takes no credential. The entry then has `connect_by: values` and no `inputs`, and
-	// its accounts are imported with the API key `none`.
+	// its accounts are imported without `credentials`.
 	//
 	// Default: The header `Authorization`.
 	APICredential string `field:"api_credential" topic:"api" form:"api_credential"` // See [apicredential.Parse].

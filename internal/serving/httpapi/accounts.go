@@ -34,7 +34,7 @@ func (a *api) createAccount(req *request) error {
 	if in.Exported != nil {
 		return fieldError("exported", "is only for POST /v1/accounts:import")
 	}
-	imported, err := importOf(in)
+	imported, err := req.importOf(in)
 	if err != nil {
 		return err
 	}

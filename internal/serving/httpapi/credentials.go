@@ -6,10 +6,12 @@ import (
 	"encoding/binary"
 	"fmt"
 	"math"
+	"reflect"
 	"strings"
 	"time"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/providers/catalog"
 	"github.com/grantd/grantd/internal/util/input/clean"
 	"github.com/grantd/grantd/wire"
 )
@@ -17,8 +19,11 @@ import (
 // importOf converts and checks a request for an account. It accepts an expired access token
 // only with a refresh token, with which the account is refreshed at once. Without one,
 // there would never be a token to hand out.
-func importOf(in wire.NewAccount) (model.Import, error) {
+func (req *request) importOf(in wire.NewAccount) (model.Import, error) {
 	now := time.Now()
+	if reflect.ValueOf(in.Credentials).IsZero() && req.takesNoCredential(in.Integration) {
+		in.Credentials = wire.Credentials{Type: wire.TypeAPIKey, APIKey: catalog.NoCredential}
+	}
 	if in.ID == "" {
 		in.ID = newAccountID(now)
 	}
@@ -59,6 +64,12 @@ func importOf(in wire.NewAccount) (model.Import, error) {
 		out.ExpiresAt = time.Time{} // the provider's API says whether the credential still works
 	}
 	return out, out.Check(now)
+}
+
+// takesNoCredential reports whether the key sees the integration, and its API takes no credential.
+func (req *request) takesNoCredential(id string) bool {
+	in, ok := req.a.Registry.Integrations.Integration(id)
+	return ok && req.key.SeesIntegration(id) && in.Entry.APICredential == catalog.NoCredential
 }
 
 // credentialOf converts the credentials of a request. It is the reverse of [wireCredentials].

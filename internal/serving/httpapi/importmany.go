@@ -200,7 +200,7 @@ func nextLine(r *bufio.Reader) (line []byte, err error) {
 // start reads a line and imports its account, after the lines before it that name the same account
 // or refresh token.
 func (m *manyImports) start(ctx context.Context, l *importLine, text []byte) {
-	in, err := lineOfImport(text)
+	in, err := m.req.lineOfImport(text)
 	l.result.Tenant, l.result.ID = in.Ref.Tenant, in.Ref.ID
 	if err != nil {
 		l.refuse(err)
@@ -329,7 +329,7 @@ func (m *manyImports) write(w *slowAnswer) error {
 
 // lineOfImport reads and checks one line. If it fails, the import has the account's name as far as
 // it is known.
-func lineOfImport(text []byte) (model.Import, error) {
+func (req *request) lineOfImport(text []byte) (model.Import, error) {
 	var in wire.NewAccount
 	if err := decode(text, &in); err != nil {
 		if p, ok := errors.AsType[*problem](err); ok { // a line has no lines
@@ -343,7 +343,7 @@ func lineOfImport(text []byte) (model.Import, error) {
 	if in.Replace {
 		return model.Import{Ref: model.Ref{Tenant: in.Tenant, ID: in.ID}}, fieldError("replace", "is only for POST /v1/accounts")
 	}
-	out, err := importOf(in)
+	out, err := req.importOf(in)
 	if err != nil || !out.ExpiresAt.IsZero() {
 		return out, err
 	}

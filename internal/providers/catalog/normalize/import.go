@@ -35,7 +35,7 @@ func Import(p *catalog.Provider, i *model.Import, had map[string]string) error {
 	}
 	if p.APICredential == catalog.NoCredential {
 		if key, ok := i.Credential.(model.APIKey); !ok || key.Key.Reveal() != catalog.NoCredential {
-			return &model.FieldError{Field: "credentials", Text: `must be {"type": "api_key", "api_key": "none"}, because the provider's API takes no credential`}
+			return &model.FieldError{Field: "credentials", Text: "must be left out, because the provider's API takes no credential"}
 		}
 		return nil
 	}

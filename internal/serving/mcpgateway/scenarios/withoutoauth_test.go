@@ -79,15 +79,22 @@ func TestServerThatTakesNoCredential(t *testing.T) {
 		n.putServer("open", `"connect_by":"values","api_credential":"none"`)
 		n.wantEditable("open")
 		const account = `{"tenant":%q,"id":"open","integration":"open","credentials":{"type":"api_key","api_key":%q}}`
-		for _, tenant := range []string{"acme", "globex"} {
+		const bare = `{"tenant":%q,"id":"open","integration":"open"}`
+		for tenant, create := range map[string]func(){
+			"acme":   func() { n.admin("POST /v1/accounts", fmt.Sprintf(bare, "acme")) },
+			"globex": func() { n.ImportLines(fmt.Appendf(nil, bare, "globex")) },
+			"hooli":  func() { n.admin("POST /v1/accounts", fmt.Sprintf(account, "hooli", "none")) },
+		} {
 			key := n.NewKey(wire.NewKey{Tenant: tenant, User: "ada", Permissions: []string{wire.PermProxy, wire.PermLinksCreate}, ConfirmURL: "https://app.example/confirm"})
 			n.wantFailure(key, "grantd_connect_open", `{}`, "There is no tool")
-			n.admin("POST /v1/accounts", fmt.Sprintf(account, tenant, "none"))
+			create()
 			n.wantResult(key, "open__whoami", `{}`, "you sent |")
 		}
 		n.ImportLines(n.Export("n1"))
+		n.putServer("bearer", `"connect_by":"values"`)
 		for _, refused := range []struct{ request, body, advice string }{
 			{"POST /v1/accounts", fmt.Sprintf(account, "initech", apiKey), "takes no credential"},
+			{"POST /v1/accounts", `{"tenant":"initech","integration":"bearer"}`, "credentials"},
 			{"POST /v1/links", `{"tenant":"initech","integration":"open"}`, "takes no credential"},
 			{"PUT /v1/integrations/a", `{"mcp_url":"https://bearer.example/mcp"}`, "connect_by"},
 			{"PUT /v1/integrations/a", `{"mcp_url":"https://open.example/mcp","connect_by":"values","api_credential":"none","inputs":[{"name":"key","title":"Key"}]}`, "without inputs"},
