@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"net/http"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -47,8 +48,9 @@ type api struct {
 	offers  *offers.Offers
 	buffers sync.Pool // of *tokenBuffer
 
-	basePath  string // see basepath.go
-	dashboard *dashboard.Dashboard
+	basePath   string // see basepath.go
+	lastOrigin atomic.Pointer[comparedOrigin]
+	dashboard  *dashboard.Dashboard
 
 	customerLog *loglimit.Kinds
 }

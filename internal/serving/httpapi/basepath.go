@@ -73,15 +73,29 @@ func (a *api) addressOf(r *http.Request, withBasePath bool) string {
 	if r.TLS != nil || strings.HasPrefix(r.Header.Get("X-Forwarded-Proto"), "https") {
 		origin = "https://" + host
 	}
-	if origin == public { // This saves parsing both for each proxied call.
+	switch {
+	case a.isPublic(origin, host):
 		return public
-	}
-	switch clean.OriginOf(public) {
-	case clean.OriginOf(origin), clean.OriginOf("https://" + host):
-		return public
-	}
-	if withBasePath {
+	case withBasePath:
 		return origin + a.basePath
 	}
 	return origin
+}
+
+// isPublic reports whether an origin, or its host with HTTPS, is that of the public URL. It remembers the last answer,
+// because each proxied call needs one, and callers mostly use one address.
+func (a *api) isPublic(origin, host string) bool {
+	if last := a.lastOrigin.Load(); last != nil && last.origin == origin {
+		return last.isPublic
+	}
+	public := clean.OriginOf(a.Connect.PublicURL())
+	isPublic := public == clean.OriginOf(origin) || public == clean.OriginOf("https://"+host)
+	a.lastOrigin.Store(&comparedOrigin{origin, isPublic})
+	return isPublic
+}
+
+// comparedOrigin is a result of [api.isPublic].
+type comparedOrigin struct {
+	origin   string
+	isPublic bool
 }
