@@ -84,7 +84,7 @@ func cleanAnswer(h http.Header, secrets ...string) {
 		}
 	}
 	for _, name := range []string{HeaderError, HeaderReplica, "Set-Cookie", "Set-Cookie2", "Strict-Transport-Security", "Alt-Svc", "Clear-Site-Data", "Public-Key-Pins"} {
-		h.Del(name)
+		delete(h, name) // These names are canonical already.
 	}
 }
 
