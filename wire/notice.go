@@ -41,7 +41,7 @@ type NoticeResults struct {
 type NoticeResult struct {
 	// The account, as `tenant/id`.
 	Account string `json:"account"`
-	// `revoked` means that the account is now in `needs_reauth`. The other results changed nothing. With
+	// `revoked` means that the account is now in `needs_reauth`. The other results leave its state as it is. With
 	// `already_inactive`, the account was in `needs_reauth` or disconnected before. With `newer`, it was
 	// connected after `occurred_at`. With `age_unknown`, grantd cannot tell which came first.
 	Result string `json:"result" values:"NoticeRevoked.."`

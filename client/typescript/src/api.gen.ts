@@ -2773,7 +2773,7 @@ export type NodeRemoval = {
 export type NoticeResult = {
   /** The account, as `tenant/id`. */
   account: string
-  /** `revoked` means that the account is now in `needs_reauth`. The other results changed nothing. With `already_inactive`, the account was in `needs_reauth` or disconnected before. With `newer`, it was connected after `occurred_at`. With `age_unknown`, grantd cannot tell which came first. */
+  /** `revoked` means that the account is now in `needs_reauth`. The other results leave its state as it is. With `already_inactive`, the account was in `needs_reauth` or disconnected before. With `newer`, it was connected after `occurred_at`. With `age_unknown`, grantd cannot tell which came first. */
   result: ("revoked" | "already_inactive" | "newer" | "age_unknown")
 }
 

@@ -576,10 +576,10 @@ class NoticeResult:
     account: str
     """The account, as `tenant/id`."""
     result: str
-    """`revoked` means that the account is now in `needs_reauth`. The other results changed nothing.
-    With `already_inactive`, the account was in `needs_reauth` or disconnected before. With `newer`,
-    it was connected after `occurred_at`. With `age_unknown`, grantd cannot tell which came
-    first."""
+    """`revoked` means that the account is now in `needs_reauth`. The other results leave its state
+    as it is. With `already_inactive`, the account was in `needs_reauth` or disconnected before.
+    With `newer`, it was connected after `occurred_at`. With `age_unknown`, grantd cannot tell which
+    came first."""
 
 
 @dataclass(frozen=True, kw_only=True)
