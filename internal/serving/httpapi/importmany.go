@@ -64,6 +64,9 @@ func (a *api) importAccounts(req *request) error {
 		req: req, trial: trial, room: semaphore.NewWeighted(importRoom), lines: make(chan *importLine, linesAtOnce), last: make(map[lineKey]*importLine),
 		body: bufio.NewReaderSize(&slowBody{ReadCloser: importBody{req.r.Body, ctx.Err}, c: c}, 64<<10),
 	}
+	if req.r.Header.Get("Expect") != "" {
+		_, _ = m.body.Peek(1) // The first read sends 100 Continue, but only if the answer has not begun.
+	}
 	m.work.Go(func() { m.read(ctx) })
 	if err = m.write(&slowAnswer{ResponseWriter: req, c: c}); err == nil {
 		m.work.Close()

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"testing/iotest"
 	"testing/synctest"
+	"time"
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/serving/httpapi/apitest"
@@ -138,6 +139,30 @@ func TestResultsComeWhileTheBodyIsSent(t *testing.T) {
 			t.Errorf("after the end of the body: %v, %s", err, rest)
 		}
 	})
+}
+
+// curl waits like this before it sends a file of more than 1 MiB.
+func TestImportOfACallerWhoWaitsFor100Continue(t *testing.T) {
+	server := httptest.NewServer(apitest.NewWorld(t).Handler)
+	defer server.Close()
+	server.Client().Transport.(*http.Transport).ExpectContinueTimeout = time.Hour
+	for n := range 20 { // The answer could begin before or after the first read.
+		req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, server.URL+"/v1/accounts:import", strings.NewReader(aLine("acme", fmt.Sprint("a", n))))
+		if err != nil {
+			t.Fatal(err)
+		}
+		req.Header.Set("Authorization", "Bearer "+apitest.AdminKey)
+		req.Header.Set("Expect", "100-continue")
+		res, err := server.Client().Do(req)
+		if err != nil {
+			t.Fatal(err)
+		}
+		results, err := io.ReadAll(res.Body)
+		_ = res.Body.Close()
+		if err != nil || !bytes.Contains(results, []byte(`"created"`)) {
+			t.Fatalf("%v, %s", err, results)
+		}
+	}
 }
 
 func TestResultsWaitForTheBodyBehindNginx(t *testing.T) {
