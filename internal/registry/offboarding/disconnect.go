@@ -20,7 +20,10 @@ func (o *Offboarding) disconnect(ctx context.Context, j jobs.Job, w *work) error
 	if err != nil {
 		return err
 	}
-	page, err := o.page(ctx, j, after)
+	q := accountsOf(j)
+	q.After = after
+	q.Limit = min(pageSize, max(j.Rate, 1)) // The other jobs wait for this step, so it takes about a second at most.
+	page, err := o.Accounts().Accounts(ctx, q)
 	if err != nil {
 		return err
 	}

@@ -130,6 +130,29 @@ func TestMassRevocationLeavesNoGrantAlive(t *testing.T) {
 	})
 }
 
+func TestSlowRevocationDelaysNoOther(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.Start(t, nodetest.Options{Provider: strict.Options{AccessTTL: 24 * time.Hour}})
+		connected(t, c, 40)
+		core := c.Core("n1")
+		revoke := func(rate int) string {
+			j, _, err := core.Offboarding.Revoke(nodetest.Within(t, 10*time.Second), offboarding.Revocation{Rate: rate, Repeat: offboarding.Again})
+			c.Must(err)
+			return j.ID
+		}
+		hasDisconnected := func(id string) bool {
+			j, err := core.Registry.Jobs.MassRevocation(id)
+			return err == nil && j.Stage != jobs.StageDisconnecting
+		}
+		slow := revoke(1)
+		synctest.Sleep(time.Second)
+		urgent := revoke(100)
+		c.Await(5*time.Second, "the urgent revocation", func() bool { return hasDisconnected(urgent) })
+		c.Await(time.Minute, "the slow revocation", func() bool { return hasDisconnected(slow) })
+	})
+}
+
 // TestNodeThatMissedARevocationDoesNotRepeatIt: that its own copy lacks the record proves nothing.
 func TestNodeThatMissedARevocationDoesNotRepeatIt(t *testing.T) {
 	t.Parallel()
