@@ -174,7 +174,14 @@ func TestARestoreTakesDeletionsFromANamedFolder(t *testing.T) {
 		}
 	}
 	kek := "file://" + filepath.Join(t.TempDir(), "kek.json")
+	links := t.TempDir()
+	for name, target := range map[string]string{"linked.grantd": file, "dangling": file + ".gone", "folder": folder} {
+		if err := os.Symlink(target, filepath.Join(links, name)); err != nil {
+			t.Fatal(err)
+		}
+	}
 	for deleted, want := range map[string]string{
+		links:                 "--kek",
 		folder:                "--kek", // The restore has come as far as the missing key.
 		filepath.Dir(file):    "--kek",
 		t.TempDir():           "no backup and no receipt of this cluster",

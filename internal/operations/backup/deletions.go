@@ -184,7 +184,8 @@ func searchFolder(ctx context.Context, of *Manifest, folder string) (backups []c
 	entries, err := os.ReadDir(folder)
 	for _, e := range entries {
 		name := filepath.Join(folder, e.Name())
-		if !e.Type().IsRegular() {
+		file, err := os.Stat(name) // It follows a symbolic link.
+		if err != nil || !file.Mode().IsRegular() {
 			continue
 		}
 		read := func() (evidence, error) { return deletionsIn(ctx, name) }
@@ -198,7 +199,7 @@ func searchFolder(ctx context.Context, of *Manifest, folder string) (backups []c
 		} else if err == nil {
 			backups = append(backups, candidate{name, m, read})
 		}
-		if isDamagedEvidence(e, err, of) {
+		if isDamagedEvidence(file, err, of) {
 			return nil, nil, fmt.Errorf("%s may name later deletions, but cannot be read: %w. To restore without it, move it away", name, err)
 		}
 	}
@@ -207,13 +208,12 @@ func searchFolder(ctx context.Context, of *Manifest, folder string) (backups []c
 
 // isDamagedEvidence reports whether a file is a broken backup or receipt that was written after a backup. err is from
 // reading it.
-func isDamagedEvidence(file os.DirEntry, err error, of *Manifest) bool {
+func isDamagedEvidence(file os.FileInfo, err error, of *Manifest) bool {
 	isBroken := errors.Is(err, ErrIncomplete) || errors.Is(err, ErrDamaged) || errors.Is(err, errDamagedReceipt)
 	if !isBroken || strings.Contains(file.Name(), atomicfile.Suffix) {
 		return false
 	}
-	info, err := file.Info()
-	return err == nil && !info.ModTime().Before(of.EndedAt.Truncate(time.Second))
+	return !file.ModTime().Before(of.EndedAt.Truncate(time.Second))
 }
 
 // newestOfCluster reads the last of the backups that is of the same cluster as of. That one has all earlier deletions.
@@ -227,7 +227,7 @@ func newestOfCluster(of *Manifest, backups []candidate) (Ended, error) {
 		mayBeOwn := b.manifest.PublicKey == of.PublicKey || b.manifest.Cluster == of.Cluster
 		switch {
 		case err != nil && mayBeOwn:
-			return Ended{}, fmt.Errorf("deletions in the newer backup %s: %w", b.name, err)
+			return Ended{}, fmt.Errorf("the newer backup %s may name later deletions, but cannot be read: %w. To restore without it, move its file away, or its manifest in backups/", b.name, err)
 		case err != nil:
 		case found.continues(of):
 			return found.Ended, nil
