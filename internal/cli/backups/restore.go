@@ -131,7 +131,7 @@ func (o *restoreOptions) deletions(ctx context.Context, of backup.Reader, beside
 		}
 		places = append(places, backup.Place{Name: name, Folder: store.Address().Folder, Backups: backups})
 	}
-	return backup.Deletions(ctx, of.Manifest(), files, places...)
+	return backup.Deletions(ctx, of, files, places...)
 }
 
 // fromNodes restores what the nodes have that are left.
@@ -194,7 +194,7 @@ func (o *restoreOptions) restore(ctx context.Context, in *command.Input, name st
 		text += fmt.Sprintf("Accounts that were handed back later, and that grantd only observes: %d.\n", done.HandedBack)
 	}
 	if unread := cfg.Deleted.HandBacks.Unread; unread != nil {
-		text += fmt.Sprintf("Repeat any later hand-back before grantd takeover, because a part of the newer backup cannot be read: %s.\n", output.Plain(unread.Error()))
+		text += fmt.Sprintf("Repeat any later hand-back before grantd takeover, because %s.\n", output.Plain(unread.Error()))
 	}
 	_, err = fmt.Fprintln(in.Stdout, text+describeAccess(done)+next(done))
 	return err

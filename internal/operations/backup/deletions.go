@@ -9,10 +9,13 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"sort"
 	"strings"
 	"time"
 
+	"github.com/grantd/grantd/cluster/placement"
 	"github.com/grantd/grantd/internal/activity/audit/signature"
+	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/registry"
 	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/internal/registry/signing"
@@ -42,19 +45,33 @@ type Ended struct {
 	Secrets   withdrawn.Withdrawals
 	HandBacks HandBacks
 
-	secretsAsOf time.Time
+	// asOf is the time of the newest backup that is not of a quiet copy.
+	asOf time.Time
 	// signers are the cluster's present and earlier signing keys.
 	signers []signature.Public
 }
 
-// add adds what another file says. A secret can be reinstated and an account adopted again, so only the newest backup
-// counts for those.
-func (e *Ended) add(more Ended) {
+// add adds the deletions and the signing keys of another file.
+func (e *Ended) add(more evidence) {
 	e.Customers = append(e.Customers, more.Customers...)
 	e.signers = append(e.signers, more.signers...)
-	if more.secretsAsOf.After(e.secretsAsOf) {
-		e.Secrets, e.HandBacks, e.secretsAsOf = more.Secrets, more.HandBacks, more.secretsAsOf
+}
+
+// addSecrets adds the withdrawals of the newest backup, because a secret can be reinstated. If that is of a quiet copy,
+// the backups before it count too.
+func (e *Ended) addSecrets(backups []evidence) {
+	slices.SortStableFunc(backups, func(a, b evidence) int { return b.asOf.Compare(a.asOf) })
+	for _, b := range backups {
+		if !b.asOf.After(e.asOf) {
+			break
+		}
+		e.Secrets = append(e.Secrets, b.Secrets...)
+		if !b.isQuiet {
+			e.asOf = b.asOf
+		}
 	}
+	// The last record of a secret is the one that stays, so that must be the earliest.
+	sort.Slice(e.Secrets, func(i, j int) bool { return e.Secrets[i].At.After(e.Secrets[j].At) })
 }
 
 // evidence is what a backup or a receipt says, and the key that has signed it.
@@ -62,6 +79,9 @@ type evidence struct {
 	Ended
 	by   signature.Public
 	file string // of a receipt that was found in a folder
+	// isQuiet marks the backup of a restored cluster that has not taken over. That may be the real one or a practice,
+	// so what has ended there counts, but what is alive there proves nothing.
+	isQuiet bool
 }
 
 // continues reports whether the evidence is a backup of the same cluster as m. The cluster may have replaced its signing
@@ -96,7 +116,7 @@ func (p Place) search(ctx context.Context, of *Manifest) (newer []candidate, rec
 		m := r.Manifest()
 		signers = append(signers, m.PublicKey)
 		if p.Name == "" || m.EndedAt.After(of.EndedAt) { // The backup's own address has an order that needs no clock.
-			newer = append(newer, candidate{"of " + m.EndedAt.Format(time.RFC3339), m, func() (evidence, error) { return deletedIn(ctx, r) }})
+			newer = append(newer, candidate{name: "of " + m.EndedAt.Format(time.RFC3339), manifest: m, stored: r})
 		}
 	}
 	return newer, receipts, signers, err
@@ -106,14 +126,36 @@ func (p Place) search(ctx context.Context, of *Manifest) (newer []candidate, rec
 type candidate struct {
 	name     string
 	manifest *Manifest
-	read     func() (evidence, error)
+	stored   Reader // nil: name is a file
+	isNamed  bool   // by the operator, as a file
+}
+
+// read returns what the backup says outside its shards. then, if set, can read those.
+func (c candidate) read(ctx context.Context, then func(Reader, evidence)) (evidence, error) {
+	b := c.stored
+	if b == nil {
+		f, err := os.Open(c.name)
+		if err != nil {
+			return evidence{}, err
+		}
+		defer func() { _ = f.Close() }()
+		if b, err = OpenFile(f); err != nil {
+			return evidence{}, err
+		}
+	}
+	found, err := deletedIn(ctx, b)
+	if err == nil && then != nil {
+		then(b, found)
+	}
+	return found, err
 }
 
 // Deletions returns what was deleted or revoked, and a backup may not know: that in the named files, and that at some
 // places. The files are newer backups and deletion receipts. Named ones must be of the backup's cluster; at a place,
 // those of other clusters are skipped. A receipt that could be of either is an [ErrUnknownSigner].
-func Deletions(ctx context.Context, of *Manifest, named []string, places ...Place) (Ended, error) {
-	all := Ended{secretsAsOf: of.EndedAt, signers: []signature.Public{of.PublicKey}}
+func Deletions(ctx context.Context, from Reader, named []string, places ...Place) (Ended, error) {
+	of := from.Manifest()
+	all := Ended{asOf: of.EndedAt, signers: []signature.Public{of.PublicKey}}
 	var (
 		backups   []candidate
 		receipts  []evidence
@@ -127,11 +169,13 @@ func Deletions(ctx context.Context, of *Manifest, named []string, places ...Plac
 		backups, receipts, signersAt[i] = append(backups, newer...), append(receipts, found...), signers
 	}
 	slices.SortStableFunc(backups, func(a, b candidate) int { return a.manifest.EndedAt.Compare(b.manifest.EndedAt) })
-	newest, err := newestOfCluster(of, backups)
+	newest, err := newestOfCluster(ctx, of, backups)
 	if err != nil {
 		return Ended{}, err
 	}
-	all.add(newest)
+	for _, found := range newest {
+		all.add(found)
+	}
 	given := make([]evidence, len(named))
 	for i, name := range named {
 		if given[i], err = deletionsIn(ctx, name); err != nil {
@@ -145,11 +189,15 @@ func Deletions(ctx context.Context, of *Manifest, named []string, places ...Plac
 		if !slices.Contains(all.signers, found.by) {
 			return Ended{}, fmt.Errorf("%s is signed with the key %s, so either %w, or the key was replaced since; then also name a newer backup", named[i], found.by, ErrForeign)
 		}
-		all.add(found.Ended)
+		all.add(found)
+		if m, err := skim(named[i]); err == nil { // Otherwise it is a receipt.
+			backups = append(backups, candidate{name: named[i], manifest: m, isNamed: true})
+		}
 	}
+	all.addSecrets(append(newest, given...))
 	for _, found := range receipts {
 		if slices.Contains(all.signers, found.by) {
-			all.add(found.Ended)
+			all.add(found)
 		}
 	}
 	for _, found := range receipts {
@@ -164,12 +212,15 @@ func Deletions(ctx context.Context, of *Manifest, named []string, places ...Plac
 			return Ended{}, fmt.Errorf("%s has %w; correct the name, or leave it out", p.Name, errNothingOfCluster)
 		}
 	}
+	all.HandBacks = findHandBacks(ctx, from, all.Customers, slices.DeleteFunc(backups, func(b candidate) bool {
+		return !isOwn(b.manifest.PublicKey) || !b.manifest.EndedAt.After(of.EndedAt)
+	}))
 	return all, nil
 }
 
 // mayLack reports whether a deletion is not known, and too new for the newest backup to rule it out.
 func (e *Ended) mayLack(d jobs.Deleted) bool {
-	if d.At.Before(e.secretsAsOf.Truncate(time.Second)) {
+	if d.At.Before(e.asOf.Truncate(time.Second)) {
 		return false
 	}
 	isSame := func(known jobs.Deleted) bool { return known.Tenant == d.Tenant && known.User == d.User }
@@ -188,16 +239,15 @@ func searchFolder(ctx context.Context, of *Manifest, folder string) (backups []c
 		if err != nil || !file.Mode().IsRegular() {
 			continue
 		}
-		read := func() (evidence, error) { return deletionsIn(ctx, name) }
 		m, err := skim(name)
 		if errors.Is(err, ErrNotBackup) {
 			var found evidence
-			if found, err = read(); err == nil {
+			if found, err = deletionsIn(ctx, name); err == nil {
 				found.file = name
 				receipts = append(receipts, found)
 			}
 		} else if err == nil {
-			backups = append(backups, candidate{name, m, read})
+			backups = append(backups, candidate{name: name, manifest: m})
 		}
 		if isDamagedEvidence(file, err, of) {
 			return nil, nil, fmt.Errorf("%s may name later deletions, but cannot be read: %w. To restore without it, move it away", name, err)
@@ -216,26 +266,29 @@ func isDamagedEvidence(file os.FileInfo, err error, of *Manifest) bool {
 	return !file.ModTime().Before(of.EndedAt.Truncate(time.Second))
 }
 
-// newestOfCluster reads the last of the backups that is of the same cluster as of. That one has all earlier deletions.
-func newestOfCluster(of *Manifest, backups []candidate) (Ended, error) {
+// newestOfCluster reads the last of the backups that is of the same cluster as of. That one has all earlier deletions,
+// unless it is of a quiet copy. Then the one before it is read too.
+func newestOfCluster(ctx context.Context, of *Manifest, backups []candidate) (newest []evidence, _ error) {
 	foreign := make(map[signature.Public]bool)
 	for _, b := range slices.Backward(backups) {
 		if foreign[b.manifest.PublicKey] {
 			continue
 		}
-		found, err := b.read()
+		found, err := b.read(ctx, nil)
 		mayBeOwn := b.manifest.PublicKey == of.PublicKey || b.manifest.Cluster == of.Cluster
 		switch {
 		case err != nil && mayBeOwn:
-			return Ended{}, fmt.Errorf("the newer backup %s may name later deletions, but cannot be read: %w. To restore without it, move its file away, or its manifest in backups/", b.name, err)
+			return nil, fmt.Errorf("the newer backup %s may name later deletions, but cannot be read: %w. To restore without it, move its file away, or its manifest in backups/", b.name, err)
 		case err != nil:
 		case found.continues(of):
-			return found.Ended, nil
+			if newest = append(newest, found); !found.isQuiet {
+				return newest, nil
+			}
 		default:
 			foreign[found.by] = true
 		}
 	}
-	return Ended{}, nil
+	return newest, nil
 }
 
 // deletionsIn reads a backup or a receipt.
@@ -268,7 +321,7 @@ func deletionsIn(ctx context.Context, name string) (evidence, error) {
 	return deletedIn(ctx, b)
 }
 
-// deletedIn returns what had been deleted, revoked or handed back before a backup was made.
+// deletedIn returns what had been deleted or revoked before a backup was made.
 func deletedIn(ctx context.Context, b Reader) (evidence, error) {
 	kv := pairs{}
 	err := FromBackup(b).Pairs(ctx, MetaGroup, func(p storage.Pair) error {
@@ -286,14 +339,28 @@ func deletedIn(ctx context.Context, b Reader) (evidence, error) {
 	if err != nil {
 		return evidence{}, err
 	}
+	turn, err := placement.TurnOf(kv)
+	if err != nil {
+		return evidence{}, err
+	}
 	secrets, err := withdrawn.WithdrawalsIn(kv)
-	return evidence{Ended: Ended{customers, secrets, handBacksIn(ctx, b), b.Manifest().EndedAt, signers}, by: b.Manifest().PublicKey}, err
+	ended := Ended{Customers: customers, Secrets: secrets, asOf: b.Manifest().EndedAt, signers: signers}
+	return evidence{Ended: ended, by: b.Manifest().PublicKey, isQuiet: turn.Quiet}, err
 }
 
-// pairs are keys that can only be scanned.
+// pairs are keys that can only be read.
 type pairs struct {
 	registry.KV
 	all []storage.Pair
+}
+
+// Get implements registry.KV.
+func (k pairs) Get(key string) (value []byte, rev uint64, err error) {
+	i := slices.IndexFunc(k.all, func(p storage.Pair) bool { return string(p.Key) == key })
+	if i < 0 {
+		return nil, 0, model.ErrNotFound
+	}
+	return k.all[i].Value, k.all[i].Revision, nil
 }
 
 // Scan implements registry.KV.

@@ -189,10 +189,10 @@ func TestDeletedTenantDoesNotComeBack(t *testing.T) {
 	defer func() { must(t, f.Close()) }()
 	from, err := OpenFile(f)
 	must(t, err)
-	if _, err := Deletions(t.Context(), from.Manifest(), []string{foreign}, Place{Folder: dir}); !errors.Is(err, ErrForeign) {
+	if _, err := Deletions(t.Context(), from, []string{foreign}, Place{Folder: dir}); !errors.Is(err, ErrForeign) {
 		t.Errorf("a receipt of another cluster: %v", err)
 	}
-	deleted, err := Deletions(t.Context(), from.Manifest(), nil, Place{Folder: dir})
+	deleted, err := Deletions(t.Context(), from, nil, Place{Folder: dir})
 	must(t, err)
 	disk := storagetest.NewDisk()
 	done, err := Restore(t.Context(), RestoreConfig{From: FromBackup(from), Dir: "/", FS: disk.FS(), KEK: kek, Deleted: deleted})
@@ -256,7 +256,7 @@ func TestDeletionsOutliveTheSigningKey(t *testing.T) {
 		"a bucket":        {bucket: []Reader{newer, foreign}, want: []string{"after", "before"}},
 		"another cluster": {bucket: []Reader{foreign}},
 	} {
-		ended, err := Deletions(ctx, old.Manifest(), c.named, Place{Folder: c.folder, Backups: c.bucket})
+		ended, err := Deletions(ctx, old, c.named, Place{Folder: c.folder, Backups: c.bucket})
 		var got []string
 		for _, d := range ended.Customers {
 			got = append(got, d.Tenant)
@@ -265,7 +265,7 @@ func TestDeletionsOutliveTheSigningKey(t *testing.T) {
 			t.Errorf("%s: deleted are %q, want %q: %v", name, got, c.want, err)
 		}
 	}
-	if _, err := Deletions(ctx, old.Manifest(), []string{filepath.Join(dir, "foreign")}); !errors.Is(err, ErrForeign) {
+	if _, err := Deletions(ctx, old, []string{filepath.Join(dir, "foreign")}); !errors.Is(err, ErrForeign) {
 		t.Errorf("a named backup of another cluster: %v", err)
 	}
 
@@ -280,7 +280,7 @@ func TestDeletionsOutliveTheSigningKey(t *testing.T) {
 		{Place{Name: "an empty folder", Folder: t.TempDir()}, 0, errNothingOfCluster},
 		{Place{Name: "another cluster's address", Backups: []Reader{foreign}}, 0, errNothingOfCluster},
 	} {
-		if ended, err := Deletions(ctx, old.Manifest(), nil, c.Place); !errors.Is(err, c.want) || len(ended.Customers) != c.deleted {
+		if ended, err := Deletions(ctx, old, nil, c.Place); !errors.Is(err, c.want) || len(ended.Customers) != c.deleted {
 			t.Errorf("%s: deleted are %v, and the error is %v", c.Name, ended.Customers, err)
 		}
 	}
@@ -297,7 +297,7 @@ func TestDeletionsOutliveTheSigningKey(t *testing.T) {
 		receipt, err := signature.SignJSON(key, signature.Deletion, wire.DeletionReceipt{Tenant: "last", DeletedAt: wire.At(c.deletedAt)})
 		must(t, err)
 		must(t, os.WriteFile(filepath.Join(alone, "last"), receipt, 0o600))
-		if ended, err := Deletions(ctx, old.Manifest(), nil, Place{Folder: alone}); !errors.Is(err, c.want) || len(ended.Customers) > 0 {
+		if ended, err := Deletions(ctx, old, nil, Place{Folder: alone}); !errors.Is(err, c.want) || len(ended.Customers) > 0 {
 			t.Errorf("%s: deleted are %v, and the error is %v", name, ended.Customers, err)
 		}
 	}
@@ -333,7 +333,7 @@ func TestNoDamagedFileBesideABackupIsSkippedInSilence(t *testing.T) {
 		written := time.Now().Add(-c.age)
 		must(t, os.WriteFile(filepath.Join(dir, name), c.content, 0o600))
 		must(t, os.Chtimes(filepath.Join(dir, name), written, written))
-		ended, err := Deletions(t.Context(), old.Manifest(), nil, Place{Folder: dir})
+		ended, err := Deletions(t.Context(), old, nil, Place{Folder: dir})
 		if stops := err != nil; stops != c.stops || len(ended.Customers) != c.deleted {
 			t.Errorf("%s: deleted are %v, and the error is %v", name, ended.Customers, err)
 		}
@@ -393,13 +393,10 @@ func TestHandBackInANewerBackupStaysInEffect(t *testing.T) {
 		must(t, err)
 	}
 	newer := backupOf(t, g, r).(whole)
-	if _, err := Deletions(t.Context(), old.Manifest(), nil, Place{Backups: []Reader{damagedShards{newer}}}); err != nil {
-		t.Errorf("a damaged shard of the newer backup stops the restore: %v", err)
+	if found, err := Deletions(t.Context(), old, nil, Place{Backups: []Reader{damagedShards{newer}}}); err != nil || !errors.Is(found.HandBacks.Unread, ErrDamaged) {
+		t.Errorf("a damaged shard of the newer backup is reported as %v, and stops the restore with %v", found.HandBacks.Unread, err)
 	}
-	if found := handBacksIn(t.Context(), damagedShards{newer}); !errors.Is(found.Unread, ErrDamaged) {
-		t.Errorf("a damaged shard is reported as %v", found.Unread)
-	}
-	deleted, err := Deletions(t.Context(), old.Manifest(), nil, Place{Backups: []Reader{newer}})
+	deleted, err := Deletions(t.Context(), old, nil, Place{Backups: []Reader{newer}})
 	must(t, err)
 	disk := storagetest.NewDisk()
 	done, err := Restore(t.Context(), RestoreConfig{From: old, Dir: "/", FS: disk.FS(), KEK: kek, Deleted: deleted})
