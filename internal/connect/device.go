@@ -136,6 +136,7 @@ func (c *Connect) CreateDevice(ctx context.Context, n NewLink) (Device, error) {
 	if err := c.checkRoom(r); err != nil {
 		return Device{}, err
 	}
+	c.intake.DisconnectLeaked(ctx, r.ref())
 	if err := c.intake.AwaitRevocations(ctx, r.ref(), r.Integration); err != nil {
 		return Device{}, err
 	}

@@ -229,6 +229,7 @@ func (c *Connect) Start(ctx context.Context, link, browser string, variables map
 	if !isSecret(browser) {
 		browser = newSecret()
 	}
+	c.intake.DisconnectLeaked(ctx, r.ref())
 	return c.begin(ctx, recordOf(link), r, in, browser, flow{Variables: all})
 }
 

@@ -77,6 +77,7 @@ func (l *Leader) Exchange(ctx context.Context, asked model.Exchange) (done model
 	if _, done, err = l.decide(ctx, e); err != nil || done.Result != "" {
 		return done, err
 	}
+	l.cfg.Intake.DisconnectLeaked(ctx, e.Ref)
 	err = l.cfg.Actors.Exclusively(ctx, e.Ref, func() (err error) {
 		done, err = l.exchangeExclusively(ctx, e)
 		return err
