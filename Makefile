@@ -94,7 +94,7 @@ test-all: deps ## install what is missing, and run all suites; test-rest leaves 
 
 # scripts/suites/table.go has the suites.
 test-rest test-race test-system test-browser test-company test-clients test-conformance test-deploy test-upgrade: deps
-test-go test-packages test-simulations test-long test-long-sim: servers
+test-go test-packages test-simulations test-long test-long-sim test-race-long: servers
 test-%:
 	@$(GO) run ./scripts/suites -only '$(ONLY)' $*
 
@@ -117,7 +117,7 @@ chaos: ## as root: break a cluster of real processes in every way, RUNS times; F
 products: ## as root: install real products, and take accounts through their life cycle; ONLY=gitea, RECORD=1
 	$(GO) test -v -count 1 -timeout 2h -run 'TestLifeCycle/$(ONLY)' ./tests/products -live $(if $(RECORD),-update)
 
-SERIAL_PARTS := chaos products soak-kills soak-cluster soak-kubernetes soak-packages soak-ageing soak-outside
+SERIAL_PARTS := chaos products soak-kills soak-cluster soak-kubernetes soak-packages soak-ageing soak-outside soak-race
 SOAK_PARTS   := sim $(SERIAL_PARTS)
 
 # A part that fails does not stop the others. The last lines name each such part.
@@ -158,6 +158,8 @@ soak-packages: ## run the random tests beside the code with many seeds
 
 soak-ageing: ## let a node grow old in virtual time, and check that its store and its heap level off
 	$(GO) test -v -count 1 -timeout 2h -cpu 1 -run TestStoreAndHeapLevelOff ./tests/ageing -ageing.hours 240
+
+soak-race: test-race-long ## run the packages that are slowest with the race detector
 
 soak-outside: ## test with more outside programs: all pages in a browser, Next.js and Vite, a firewall, MCP clients, Ruby and PHP
 	@scripts/setup soak

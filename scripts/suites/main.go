@@ -2,7 +2,7 @@
 // through make, which sets the flags of the build and installs programs.
 //
 // Its arguments are names of suites. "go" stands for the suites of make test, and "rest" for
-// the others. Without arguments, it lists the suites. With -only, it runs one test.
+// the others of make test-all. Without arguments, it lists the suites. With -only, it runs one test.
 //
 // table.go has the suites, and long.txt names the tests that take too long for make test.
 // plan.go finds the tests of each suite, and report.go reads the results.
@@ -83,7 +83,7 @@ func narrow(all []*suite, tests []test) (some []*suite) {
 }
 
 func (s *suite) isCalled(name string) bool {
-	return name == s.name || name == "go" && s.quick || name == "rest" && !s.quick
+	return name == s.name || name == "go" && s.quick || name == "rest" && !s.quick && !s.soak
 }
 
 // run runs the suite once. Nothing is retried.

@@ -99,6 +99,12 @@ func assign(all []*suite, tests []test) error {
 	return nil
 }
 
+// runs reports whether a test that one of the suite's patterns matches is its own, or one that it repeats.
+func (s *suite) runs(t test) bool {
+	isExcepted := slices.ContainsFunc(s.except, func(p pattern) bool { return p.matches(t) })
+	return t.suite == s || slices.Contains(s.repeats, t.suite.name) && !isExcepted
+}
+
 // selection returns the arguments with which go test runs the suite's tests. The packages are in
 // the order of the patterns.
 func (s *suite) selection(tests []test) ([]string, error) {
@@ -106,7 +112,7 @@ func (s *suite) selection(tests []test) ([]string, error) {
 	own := make(map[test]bool)
 	for _, p := range s.tests {
 		for _, t := range tests {
-			if p.matches(t) && (t.suite == s || slices.Contains(s.repeats, t.suite.name)) {
+			if p.matches(t) && s.runs(t) {
 				own[t] = true
 				if !slices.Contains(packages, "./"+t.folder) {
 					packages = append(packages, "./"+t.folder)

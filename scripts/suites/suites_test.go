@@ -24,6 +24,15 @@ func TestEveryTestOfTheCheckoutHasASuite(t *testing.T) {
 	}
 }
 
+func TestASuiteRepeatsAllButItsExceptions(t *testing.T) {
+	first := &suite{name: "first"}
+	tests := []test{{"a", "TestOne", first}, {"a/b", "TestTwo", first}}
+	again := &suite{repeats: []string{"first"}, tests: []pattern{"a/..."}, except: []pattern{"a"}}
+	if got, err := again.selection(tests); strings.Join(got, " ") != "./a/b" || err != nil {
+		t.Errorf("got %q, %v", got, err)
+	}
+}
+
 func TestSelection(t *testing.T) {
 	for special, want := range map[pattern]string{
 		"a":          "./a/b ./ab | ./a",

@@ -5,13 +5,17 @@ type suite struct {
 	name, about string
 	// quick is set for the suites of make test.
 	quick bool
+	// soak is set for a suite that only make soak runs.
+	soak bool
 	// tests selects the suite's tests. If several suites select a test, the most precise pattern gets it.
 	// Slow packages come first, so that nothing is waited for at the end.
 	tests []pattern
 	// longOf names the suite from which this one takes the tests in long.txt.
 	longOf string
 	// repeats names the suites whose tests this one runs again with other flags. It has no tests of its own then.
-	repeats    []string
+	repeats []string
+	// except selects the tests that are not repeated.
+	except     []pattern
 	env, flags []string
 	command    string
 }
@@ -25,6 +29,14 @@ var (
 	oneProcessor = []string{"-cpu=1", "-parallel=4"}
 	// Tests of real processes mostly wait.
 	fourAtATime = []string{"-parallel=4"}
+
+	// The race detector needs cgo, and by default makes each process sleep for a second at its end.
+	raceEnv     = append([]string{"CGO_ENABLED=1", "GORACE=atexit_sleep_ms=0"}, lessGarbageCollection...)
+	raceFlags   = append([]string{"-race", "-short"}, oneProcessor...)
+	raceRepeats = []string{"packages", "simulations", "long", "long-sim"}
+	// Under the race detector, Pebble checks its invariants and records a stack for each iterator, so each of these
+	// packages takes minutes. The tests of whole nodes take the same code through the detector.
+	slowUnderRace = []pattern{"actors", "storage", "actors/scenarios", "internal/connect/scenarios", "internal/registry/scenarios"}
 )
 
 // suites run one after the other, so that no simulation takes the processors from a test in real time.
@@ -62,16 +74,18 @@ var suites = []*suite{
 	},
 	{name: "lint", about: "gofmt, golangci-lint, actionlint and go mod tidy", command: "make --no-print-directory format golangci workflows tidy-check"},
 	{
-		name: "race", about: "the short tests of concurrent code, with the race detector", repeats: []string{"packages", "simulations", "long", "long-sim"},
-		// The race detector needs cgo, and by default makes each process sleep for a second at its end.
-		env:   append([]string{"CGO_ENABLED=1", "GORACE=atexit_sleep_ms=0"}, lessGarbageCollection...),
-		flags: append([]string{"-race", "-short"}, oneProcessor...),
+		name: "race", about: "the short tests of concurrent code, with the race detector", repeats: raceRepeats,
+		env: raceEnv, flags: raceFlags, except: slowUnderRace,
 		tests: []pattern{
 			"internal/node", "actors/...", "tests/sim", "tests/behaviour", "cluster/...", "storage/...", "envelope/...", "wire/...", "client/...", "bench/...",
 			"internal/operations/moving/accountfile/nango", "internal/activity/audit/...", "internal/util/cache", "internal/operations/backup/...", "internal/cli/...", "internal/connect", "internal/connect/exchange", "internal/activity/events/...",
 			"internal/oauth/integrationcheck", "internal/serving/mcpgateway", "internal/serving/apitools", "internal/model/listing", "internal/operations/monitoring/...", "internal/oauth/...",
-			"internal/util/outgoing", "internal/serving/proxy", "internal/registry/...", "internal/serving/...", "internal/connect/scenarios", "internal/operations/fencing/scenarios",
+			"internal/util/outgoing", "internal/serving/proxy", "internal/registry/...", "internal/serving/...", "internal/operations/fencing/scenarios",
 		},
+	},
+	{
+		name: "race-long", about: "the slowest packages with the race detector; a part of make soak", repeats: raceRepeats,
+		env: raceEnv, flags: raceFlags, tests: slowUnderRace, soak: true,
 	},
 	{
 		name: "system", about: "real nodes with outside servers, databases and faults, and the manual's commands", flags: []string{"-p=3", "-parallel=4"},
