@@ -20,7 +20,16 @@ await page.goto(product + '/#settings')
 const status = (words) => page.getByRole('status').filter({ hasText: words })
 const press = (name) => page.getByRole('button', { name, exact: typeof name === 'string' }).first().click()
 const focus = () => page.evaluate(() => dispatchEvent(new Event('focus'))) // Playwright gives all windows the focus, so none gets it back
-const goBack = (where) => where.evaluate(() => history.back()) // Playwright would wait for a cached page to load
+
+// Playwright's own goBack would wait for a cached page to load.
+async function goBack(where) {
+  try {
+    await where.evaluate(() => history.back())
+  } catch (error) {
+    const hasLeftAlready = error.message.includes('Execution context was destroyed')
+    if (!hasLeftAlready) throw error
+  }
+}
 
 // takeEvents runs in the page.
 function takeEvents() {
