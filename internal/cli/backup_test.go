@@ -163,6 +163,26 @@ func TestARestoreFromAFolderOfBackupsReadsItsReceipts(t *testing.T) {
 	}
 }
 
+func TestARestoreThroughALinkSearchesTheFolderOfItsTarget(t *testing.T) {
+	whole, _ := smallBackup(t)
+	folder, link := t.TempDir(), filepath.Join(t.TempDir(), "latest.grantd")
+	for name, content := range map[string][]byte{"old.grantd": whole, "broken.grantd": whole[:len(whole)/2]} {
+		if err := os.WriteFile(filepath.Join(folder, name), content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := os.Chtimes(filepath.Join(folder, "broken.grantd"), time.Time{}, time.Now().Add(time.Hour)); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.Symlink(filepath.Join(folder, "old.grantd"), link); err != nil {
+		t.Fatal(err)
+	}
+	r := grantd.Run(nil, "", "restore", link, "--kek", "file://"+filepath.Join(folder, "kek.json"), "--data", t.TempDir())
+	if !strings.Contains(r.Stderr, "broken.grantd may name later deletions") {
+		t.Errorf("%+v", r)
+	}
+}
+
 func TestARestoreTakesDeletionsFromANamedFolder(t *testing.T) {
 	whole, _ := smallBackup(t)
 	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(whole) }))

@@ -80,13 +80,23 @@ restore while the old cluster is running. When the old cluster is gone for good,
 			if err != nil {
 				return fmt.Errorf("%s: %w", in.Arg(), err)
 			}
-			deleted, err := o.deletions(ctx, r, backup.Place{Folder: filepath.Dir(in.Arg())})
+			deleted, err := o.deletions(ctx, r, foldersOf(in.Arg())...)
 			if err != nil {
 				return err
 			}
 			return o.restore(ctx, in, in.Arg(), r, backup.RestoreConfig{Deleted: deleted})
 		},
 	}
+}
+
+// foldersOf returns the folder of a file and, if that is a symbolic link into another folder, that one too.
+func foldersOf(file string) []backup.Place {
+	folders := []backup.Place{{Folder: filepath.Dir(file)}}
+	own, _ := filepath.EvalSymlinks(filepath.Dir(file))
+	if target, err := filepath.EvalSymlinks(file); err == nil && filepath.Dir(target) != own {
+		folders = append(folders, backup.Place{Folder: filepath.Dir(target)})
+	}
+	return folders
 }
 
 // isDataDir reports whether a path is a directory, and not just a folder of backups.
@@ -113,9 +123,8 @@ func (o *restoreOptions) fromBucket(ctx context.Context, in *command.Input) erro
 }
 
 // deletions returns what is known beside a backup, and at all that --deleted names.
-func (o *restoreOptions) deletions(ctx context.Context, of backup.Reader, beside backup.Place) (backup.Ended, error) {
+func (o *restoreOptions) deletions(ctx context.Context, of backup.Reader, places ...backup.Place) (backup.Ended, error) {
 	var files []string
-	places := []backup.Place{beside}
 	for _, name := range o.deleted {
 		if !bucket.IsAddress(name) {
 			files = append(files, name)
