@@ -47,10 +47,11 @@ func (p *player) deleteUser(i int, s scriptStep) {
 
 // accepts reports whether the installation knows a parameter or a field, which the previous release may not.
 func (p *player) accepts(name string) bool {
-	if p.c != nil {
+	compared, ok := p.grantd.(*recorder)
+	if !ok {
 		return true
 	}
-	_, document := p.send(p.grantd.Transport(p.nodes[0]), "GET /openapi.json")
+	_, document := p.send(compared.Remote, "GET /openapi.json") // The recorder would compare the two documents.
 	return bytes.Contains(document, []byte(`"`+name+`"`))
 }
 
