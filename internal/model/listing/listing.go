@@ -265,7 +265,7 @@ func (f *feed) fill(ctx context.Context) error {
 	f.buf = page.Accounts
 	f.next = page.Next
 	f.ended = page.Next == model.Ref{}
-	if !f.ended && !before(f.q.After, f.next) {
+	if !f.ended && !Before(f.q.After, f.next) {
 		return errors.New("a shard's list does not advance")
 	}
 	return nil
@@ -295,8 +295,8 @@ func (f *feed) at() model.Ref {
 	return f.next
 }
 
-// before reports whether a comes before b in lists.
-func before(a, b model.Ref) bool {
+// Before reports whether a comes before b in lists.
+func Before(a, b model.Ref) bool {
 	return a.Tenant < b.Tenant || a.Tenant == b.Tenant && a.ID < b.ID
 }
 
@@ -307,7 +307,7 @@ type merge []*feed
 func (m merge) Len() int { return len(m) }
 
 // Less implements heap.Interface.
-func (m merge) Less(i, j int) bool { return before(m[i].at(), m[j].at()) }
+func (m merge) Less(i, j int) bool { return Before(m[i].at(), m[j].at()) }
 
 // Swap implements heap.Interface.
 func (m merge) Swap(i, j int) { m[i], m[j] = m[j], m[i] }

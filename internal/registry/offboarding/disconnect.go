@@ -20,10 +20,8 @@ func (o *Offboarding) disconnect(ctx context.Context, j jobs.Job, w *work) error
 	if err != nil {
 		return err
 	}
-	q := accountsOf(j)
-	q.After = after
-	q.Limit = min(pageSize, max(j.Rate, 1)) // The other jobs wait for this step, so it takes about a second at most.
-	page, err := o.Accounts().Accounts(ctx, q)
+	limit := min(pageSize, max(j.Rate, 1)) // The other jobs wait for this step, so it takes about a second at most.
+	page, err := o.page(ctx, j, after, limit)
 	if err != nil {
 		return err
 	}

@@ -1,10 +1,10 @@
 package offboarding
 
 import (
-	"cmp"
 	"context"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/model/listing"
 	"github.com/grantd/grantd/internal/registry/jobs"
 )
 
@@ -38,6 +38,6 @@ func (o *Offboarding) DisconnectEarly(ctx context.Context, ref model.Ref) error 
 func hasYetToRevoke(j *jobs.Job, a *model.Account) bool {
 	_, selects := j.Intersect(&jobs.Job{Tenant: a.Tenant, Integration: a.Integration})
 	after, err := place(j.After)
-	isAhead := err == nil && cmp.Or(cmp.Compare(a.Tenant, after.Tenant), cmp.Compare(a.ID, after.ID)) > 0
+	isAhead := err == nil && listing.Before(after, a.Ref)
 	return !j.Deletes() && j.Stage == jobs.StageDisconnecting && selects && isAhead
 }

@@ -28,7 +28,7 @@ func (o *Offboarding) countOutcomes(ctx context.Context, j jobs.Job, w *work) er
 		w.accountless = accountless.Sum()
 		w.outcomes = o.outcomesOf(j)
 	}
-	page, err := o.page(ctx, j, w.after)
+	page, err := o.page(ctx, j, w.after, pageSize)
 	if err != nil {
 		return err
 	}

@@ -28,7 +28,7 @@ func (o *Offboarding) remove(ctx context.Context, j jobs.Job, w *work) error {
 		}
 		w.exchangesOver = true
 	}
-	page, err := o.page(ctx, j, w.after)
+	page, err := o.page(ctx, j, w.after, pageSize)
 	if err != nil {
 		return err
 	}

@@ -141,10 +141,11 @@ func (o *Offboarding) advance(ctx context.Context, j jobs.Job, fn func(*jobs.Job
 	return err
 }
 
-// page returns accounts of a job that follow after.
-func (o *Offboarding) page(ctx context.Context, j jobs.Job, after model.Ref) (model.Page, error) {
+// page returns up to limit accounts of a job that follow after.
+func (o *Offboarding) page(ctx context.Context, j jobs.Job, after model.Ref, limit int) (model.Page, error) {
 	q := accountsOf(j)
 	q.After = after
+	q.Limit = limit
 	return o.Accounts().Accounts(ctx, q)
 }
 
