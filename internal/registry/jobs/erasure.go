@@ -90,16 +90,21 @@ func (st *Store) ConfirmDeletions(subjects []erasure.Subject) error {
 	return nil
 }
 
-// remainsAtProviders describes the grants that may have outlived a deletion. It is empty if there are none.
-func (j *Job) remainsAtProviders() string {
+// CountValid returns how many of the grants that a job has counted may be valid.
+func (j *Job) CountValid() int {
 	living := model.CountLiving(j.OtherGrants)
 	for outcome, n := range j.Grants {
 		if outcome != model.GrantRevoked && outcome != model.GrantAlreadyInvalid {
 			living += n
 		}
 	}
+	return living
+}
+
+// remainsAtProviders describes the grants that may have outlived a deletion. It is empty if there are none.
+func (j *Job) remainsAtProviders() string {
 	var sentences []string
-	if living > 0 {
+	if living := j.CountValid(); living > 0 {
 		sentences = append(sentences, fmt.Sprintf("Grants and credentials that may still be valid at their providers, until the customer removes them there: %d.", living))
 	}
 	if accounts := j.OtherGrants[string(model.OtherNotCounted)]; accounts > 0 {

@@ -114,6 +114,27 @@ func (rs Records) lastDeletion(tenant, user string) (Job, uint64, error) {
 	return j, rev, err
 }
 
+// RemovalsSince returns the deletions of a tenant and its users that are removing accounts, or were done after a time.
+// An empty tenant selects all.
+func (rs Records) RemovalsSince(tenant string, since time.Time) (found []Job, err error) {
+	ofUsers := ""
+	if tenant != "" {
+		ofUsers = tenant + "/"
+	}
+	for _, prefix := range []string{prefixDeletion + tenant, prefixUserDeletion + ofUsers, prefixDeletedUser + ofUsers} {
+		err = errors.Join(err, rs.KV.Scan(prefix, func(key string, value []byte, _ uint64) error {
+			j, err := decodeJob(key, value)
+			isSelected := tenant == "" || j.Tenant == tenant
+			hasRemoved := j.Stage == StageRemoving || j.DoneAt.After(since)
+			if isSelected && hasRemoved {
+				found = append(found, j)
+			}
+			return err
+		}))
+	}
+	return found, err
+}
+
 // DeletedAt returns when the last deletion of a tenant was done, or the zero time. What is older belongs to a former
 // tenant of that id.
 func (rs Records) DeletedAt(tenant string) (time.Time, error) {

@@ -8,7 +8,7 @@
 //   - A guarded request revokes no grant that was given since an earlier revocation (repeat.go).
 //   - Reports and receipts say of each grant what is stored about it, and nothing else (accountoutcome.go).
 //     They also count the grants that no account got (accountless.go), and those that accounts have left at an
-//     earlier integration (moved.go).
+//     earlier integration (moved.go) or after their deletion (deleted.go).
 //   - The keys of a tenant are destroyed last, when nothing that they have sealed is needed.
 //   - A deletion is done only when the copies in events, deliveries, links and batches are erased. Those that
 //     a release before 1.1.0 has left are erased after the upgrade (erase.go).

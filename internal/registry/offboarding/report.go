@@ -42,7 +42,7 @@ func (o *Offboarding) report(ctx context.Context, j jobs.Job, w io.Writer) error
 		o.Logger.Warn("a report may lack grants without an account; get it again later", "revocation", j.ID, "err", err)
 		others[string(model.OtherNotCounted)]++
 	}
-	erased := countErased(j, others)
+	found := listed{totals: totals, withoutAccount: model.CountLiving(others)}
 	reader := o.outcomesOf(j)
 	reader.acceptsReplicas = true
 	for page, err := range o.pages(ctx, j) {
@@ -65,7 +65,12 @@ func (o *Offboarding) report(ctx context.Context, j jobs.Job, w io.Writer) error
 			totals[line.Outcome]++
 		}
 	}
-	if deleted := countDeleted(j, totals) + erased; deleted > 0 {
+	found.others = model.CountLiving(others) - found.withoutAccount
+	deletions, err := o.Jobs.RemovalsSince(j.Tenant, j.AskedAt) // after the accounts, so that a removed one is not missed
+	if err != nil {
+		return err
+	}
+	if deleted := countDeleted(j, found, deletions); deleted > 0 {
 		others[outcomeDeleted] = deleted
 		withoutAccount.Add(accountless.Owner{Tenant: j.Tenant, Integration: j.Integration}, outcomeDeleted, deleted)
 	}
@@ -86,31 +91,6 @@ func (o *Offboarding) report(ctx context.Context, j jobs.Job, w io.Writer) error
 		_, err = fmt.Fprintf(w, `],%s`, tail[1:])
 	}
 	return err
-}
-
-// outcomeDeleted counts the accounts and grants that a report lacks because their tenant or user has been deleted since.
-const outcomeDeleted = "deleted"
-
-// countDeleted returns how many of a job's accounts a report with some totals lacks, unless the job has found all
-// their grants invalid.
-func countDeleted(j jobs.Job, totals map[string]int) int {
-	invalid := j.Grants[model.GrantRevoked] + j.Grants[model.GrantAlreadyInvalid]
-	if invalid >= j.Accounts && model.CountLiving(j.OtherGrants) == 0 {
-		return 0
-	}
-	missing := j.Accounts
-	for _, n := range totals {
-		missing -= n
-	}
-	return max(missing, 0)
-}
-
-// countErased returns how many grants without an account a finished job has left valid, beyond those that are still recorded.
-func countErased(j jobs.Job, recorded map[string]int) int {
-	if j.Stage != jobs.StageDone {
-		return 0
-	}
-	return max(model.CountLiving(j.Accountless)-model.CountLiving(recorded), 0)
 }
 
 // grants describes what became of the grants of some accounts, in their order. It adds their other grants to others.

@@ -275,8 +275,34 @@ func TestAReportCountsDeletedAccountsWhoseGrantsMayBeValid(t *testing.T) {
 	for third, want := range map[model.GrantOutcome]int{model.GrantRevoked: 0, model.GrantAlreadyInvalid: 0, model.GrantRefused: 1, model.GrantPending: 1} {
 		j := jobs.Job{ID: "r1", AskedAt: asked, Accounts: 3, Grants: map[model.GrantOutcome]int{model.GrantRevoked: 2}}
 		j.Grants[third]++
+		if third != model.GrantPending {
+			j.Stage = jobs.StageDone
+		}
 		if report := signedReport(t, o, j); report.OtherGrants["deleted"] != want || len(report.GrantsWithoutAccount) != want {
 			t.Errorf("the deleted account was %s, and the report is %+v", third, report)
+		}
+	}
+}
+
+func TestWhichDeletionsAReportCounts(t *testing.T) {
+	done := time.Now()
+	during, later := done.Add(-time.Second), done.Add(time.Second)
+	refused, revoked := map[model.GrantOutcome]int{model.GrantRefused: 1}, map[model.GrantOutcome]int{model.GrantRevoked: 1}
+	for name, c := range map[string]struct {
+		counted  map[model.GrantOutcome]int // by the revocation
+		deletion jobs.Job
+		want     int
+	}{
+		"no record has the outcome":  {want: 1},
+		"of the integration":         {deletion: jobs.Job{AskedAt: during, Accounts: 1, Grants: refused, Unrevoked: map[string]string{"crm": ""}}, want: 1},
+		"of another integration":     {deletion: jobs.Job{AskedAt: during, Accounts: 1, Grants: refused, Unrevoked: map[string]string{"chat": ""}}},
+		"of an unknown integration":  {deletion: jobs.Job{AskedAt: during, Accounts: 1, Grants: refused}, want: 1},
+		"a newer grant is refused":   {counted: revoked, deletion: jobs.Job{AskedAt: later, Accounts: 1, Grants: refused}},
+		"the record has been reused": {counted: refused, deletion: jobs.Job{AskedAt: later, Accounts: 1, Grants: revoked}, want: 1},
+	} {
+		j := jobs.Job{ID: "r1", Integration: "crm", Stage: jobs.StageDone, DoneAt: done, Accounts: 1, Grants: c.counted}
+		if got := countDeleted(j, listed{}, []jobs.Job{c.deletion}); got != c.want {
+			t.Errorf("%s: %d, want %d", name, got, c.want)
 		}
 	}
 }
