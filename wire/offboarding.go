@@ -46,10 +46,10 @@ type NewRevocation struct {
 	//
 	// The comment of the type says what nil means.
 	Again *bool `json:"again,omitempty"`
-	// The id of an earlier revocation. Send it after another leak, to revoke the grants that customers have
-	// given since that revocation too. The request works like one with `again: false`, as if that revocation
-	// and all older ones had never happened. So the first request starts a new revocation, and a repetition
-	// returns it. You cannot combine this field with `again: true`.
+	// The id of the latest revocation. Send it after another leak, to revoke the grants that customers have
+	// given since that revocation too. The first request starts a new revocation, and a repetition returns it.
+	// If another request has revoked the same selection since, and an account was connected after that, the
+	// answer is 409, unless you also send `again: false`. You cannot combine this field with `again: true`.
 	After string `json:"after,omitempty" clean:"name"`
 }
 

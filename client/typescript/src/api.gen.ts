@@ -2630,7 +2630,7 @@ export type NewRevocation = {
   once?: boolean
   /** With `false`, the request is safe to repeat at any time: if there has been a revocation with the same selection, grantd returns it and starts none. If the request would revoke a grant that was given after a revocation with another selection, the answer is 409. With `true`, every request starts a new revocation, which also revokes the grants of customers who have reconnected. */
   again?: boolean
-  /** The id of an earlier revocation. Send it after another leak, to revoke the grants that customers have given since that revocation too. The request works like one with `again: false`, as if that revocation and all older ones had never happened. So the first request starts a new revocation, and a repetition returns it. You cannot combine this field with `again: true`. */
+  /** The id of the latest revocation. Send it after another leak, to revoke the grants that customers have given since that revocation too. The first request starts a new revocation, and a repetition returns it. If another request has revoked the same selection since, and an account was connected after that, the answer is 409, unless you also send `again: false`. You cannot combine this field with `again: true`. */
   after?: string
 }
 

@@ -41,6 +41,9 @@ type Job struct {
 	// Open is set while a program that uses the results of a mass revocation may still repeat its
 	// request; see [Job.IsOpen].
 	Open bool `json:"open,omitempty"`
+	// Follows is the id of the earlier revocation that the request has named. Releases up to 1.4.0 drop it when they
+	// write the job.
+	Follows string `json:"follows,omitempty"`
 
 	// Restored is set for a deletion that a restore repeats. The first one has revoked the grants, so this one waits
 	// for no provider, and can finish in a quiet cluster.

@@ -3,8 +3,6 @@ package offboarding
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
 	"log/slog"
 	"time"
 
@@ -108,6 +106,9 @@ const (
 	// revocation of the same selection, if there is one. Otherwise it begins a new one, or fails with
 	// [ErrConnectedSince].
 	KeepLaterGrants
+	// FollowEarlier is like KeepLaterGrants for a request with [Revocation.After]. If the last revocation of the same
+	// selection came from another request, and an account was connected since, it fails with [ErrConnectedSince].
+	FollowEarlier
 	// RefuseLaterGrants is like JoinRunning, but fails with [ErrConnectedSince] if an account was connected since an
 	// earlier revocation. So it neither revokes such a grant, nor succeeds without revoking it.
 	RefuseLaterGrants
@@ -123,15 +124,16 @@ type Revocation struct {
 	// Open keeps the revocation open until [jobs.Store.CloseJob].
 	Open   bool
 	Repeat Repeat
-	// After is the id of a revocation. KeepLaterGrants disregards it and all before it.
+	// After is the id of a revocation. A request disregards it and all before it.
 	After string
 }
 
 // Revoke starts a mass revocation, or returns an earlier one as r.Repeat says.
 func (o *Offboarding) Revoke(ctx context.Context, r Revocation) (j jobs.Job, created bool, err error) {
 	j = jobs.Job{ID: model.NewID(), Tenant: r.Tenant, Integration: r.Integration, Rate: r.Rate, AskedAt: time.Now().UTC(), AskedBy: r.By, Open: r.Open}
+	j.Follows = r.After
 	switch r.Repeat {
-	case KeepLaterGrants:
+	case KeepLaterGrants, FollowEarlier:
 		return o.revokeGuarded(ctx, r, j)
 	case Again:
 		j, err = o.Jobs.AddRevocation(ctx, j)
@@ -141,9 +143,7 @@ func (o *Offboarding) Revoke(ctx context.Context, r Revocation) (j jobs.Job, cre
 		if err != nil {
 			return jobs.Job{}, false, err
 		}
-		if e, err := o.checkLaterGrants(ctx, earlier, j); errors.Is(err, ErrConnectedSince) {
-			return jobs.Job{}, false, fmt.Errorf(`%w. If this is another leak, add "after": %q`, err, e.ID)
-		} else if err != nil {
+		if err := o.refuseLaterGrants(ctx, earlier, j); err != nil {
 			return jobs.Job{}, false, err
 		}
 	case JoinRunning:

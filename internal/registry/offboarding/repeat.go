@@ -39,16 +39,31 @@ func (o *Offboarding) revokeGuarded(ctx context.Context, r Revocation, j jobs.Jo
 		return jobs.Job{}, false, err
 	}
 	for _, e := range slices.Backward(earlier) {
-		if e.SameAccounts(&j) {
-			e, err = o.Jobs.JoinJob(ctx, e, j.Open && e.Stage != jobs.StageDone)
-			return e, false, err
+		if !e.SameAccounts(&j) {
+			continue
 		}
+		if r.Repeat == FollowEarlier && e.Follows != r.After {
+			if err := o.refuseLaterGrants(ctx, earlier, j); err != nil {
+				return jobs.Job{}, false, err
+			}
+		}
+		e, err = o.Jobs.JoinJob(ctx, e, j.Open && e.Stage != jobs.StageDone)
+		return e, false, err
 	}
 	if _, err := o.checkLaterGrants(ctx, earlier, j); err != nil {
 		return jobs.Job{}, false, err
 	}
 	j, err = o.Jobs.AddRevocation(ctx, j)
 	return j, err == nil, err
+}
+
+// refuseLaterGrants is [Offboarding.checkLaterGrants] with advice for a caller that may want to revoke those grants.
+func (o *Offboarding) refuseLaterGrants(ctx context.Context, earlier []jobs.Job, j jobs.Job) error {
+	e, err := o.checkLaterGrants(ctx, earlier, j)
+	if errors.Is(err, ErrConnectedSince) {
+		return fmt.Errorf(`%w. If this is another leak, send "after": %q`, err, e.ID)
+	}
+	return err
 }
 
 // checkLaterGrants fails with [ErrConnectedSince] if j selects an account that was connected after an earlier

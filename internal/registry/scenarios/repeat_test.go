@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"encoding/json"
 	"net/http"
 	"strings"
 	"testing"
@@ -94,4 +95,37 @@ func TestRepeatedRevocationNeitherRevokesNorIgnoresLaterGrants(t *testing.T) {
 			c.AwaitRevoked(later)
 		})
 	}
+}
+
+func TestRevocationAfterAnOutdatedOneIsRefused(t *testing.T) {
+	t.Parallel()
+	const request = "POST /v1/revocations"
+	withRepeater(t, func(t *testing.T, c *nodetest.Cluster, send func(string, string, int) string) {
+		idOf := func(answer string) string {
+			var r wire.Revocation
+			c.Must(json.Unmarshal([]byte(answer), &r))
+			return r.ID
+		}
+		first := idOf(send(request, `{}`, http.StatusCreated))
+		second := idOf(send(request, `{"again":true}`, http.StatusCreated))
+		outdated, current := `{"after":"`+first+`"}`, `{"after":"`+second+`"}`
+		send(request, outdated, http.StatusOK) // There is nothing to revoke.
+
+		grant := c.Connect("ann", "mail")
+		if refusal := send(request, outdated, http.StatusConflict); !strings.Contains(refusal, `\"after\": \"`+second) {
+			t.Errorf("the refusal gives no advice: %s", refusal)
+		}
+		send(request, `{"after":"`+first+`","again":false}`, http.StatusOK)
+		third := idOf(send(request, current, http.StatusCreated))
+		c.AwaitRevoked(grant)
+
+		grant = c.Connect("ann", "mail")
+		if repeated := idOf(send(request, current, http.StatusOK)); repeated != third {
+			t.Errorf("the repetition returns %s, want %s", repeated, third)
+		}
+		send(request, outdated, http.StatusConflict)
+		if !c.Provider.GrantAlive(grant) {
+			t.Error("the later grant is revoked")
+		}
+	})
 }

@@ -68,8 +68,10 @@ func repeatOf(in wire.NewRevocation) (offboarding.Repeat, error) {
 		return 0, invalid("Send either \"again\": true or \"after\", not both.")
 	case again:
 		return offboarding.Again, nil
-	case in.Again != nil || in.After != "":
+	case in.Again != nil:
 		return offboarding.KeepLaterGrants, nil
+	case in.After != "":
+		return offboarding.FollowEarlier, nil
 	case in.Once:
 		return offboarding.JoinRunning, nil
 	}
