@@ -33,8 +33,8 @@ type NewIntegration struct {
 	// Otherwise grantd refuses a secret that fails while the stored one works.
 	SkipSecretCheck bool `json:"skip_secret_check,omitempty"`
 	// Store another client id, token or refresh URL, issuer, MCP server, `connect_by` or
-	// `url_variables`, although the integration has active OAuth accounts, which may then stop working.
-	// Otherwise the answer is 409 `conflict` with the reason `endangers_accounts`.
+	// `url_variables`, although the integration has active OAuth accounts or pending revocations, which
+	// may then fail. Otherwise the answer is 409 `conflict` with the reason `endangers_accounts`.
 	EndangerAccounts bool `json:"endanger_accounts,omitempty"`
 	// A private key for signed JWTs or mutual TLS, as PEM, a JWK, or the JSON file of a Google service
 	// account. To have grantd generate one, send `generate` (for RS256), `generate:ES256`,

@@ -2417,7 +2417,7 @@ export type NewIntegration = CatalogueOverrides & {
   client_secret?: string
   /** Store a new `client_secret` without trying it at the provider, for example after a leak. Otherwise grantd refuses a secret that fails while the stored one works. */
   skip_secret_check?: boolean
-  /** Store another client id, token or refresh URL, issuer, MCP server, `connect_by` or `url_variables`, although the integration has active OAuth accounts, which may then stop working. Otherwise the answer is 409 `conflict` with the reason `endangers_accounts`. */
+  /** Store another client id, token or refresh URL, issuer, MCP server, `connect_by` or `url_variables`, although the integration has active OAuth accounts or pending revocations, which may then fail. Otherwise the answer is 409 `conflict` with the reason `endangers_accounts`. */
   endanger_accounts?: boolean
   /** A private key for signed JWTs or mutual TLS, as PEM, a JWK, or the JSON file of a Google service account. To have grantd generate one, send `generate` (for RS256), `generate:ES256`, `generate:PS256` or `generate:EdDSA`. grantd never returns the key. If the field is absent, an existing integration keeps its key. */
   client_key?: string

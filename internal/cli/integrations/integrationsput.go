@@ -200,7 +200,8 @@ func endangersAccounts(err error) bool {
 }
 
 const endangeredWarning = "grants work only with the OAuth client and the server that issued them. After this change, each OAuth account may " +
-	"have to be reconnected when its next refresh is due. If you undo the change, grantd tries the refused accounts again where that is safe."
+	"have to be reconnected when its next refresh is due, and pending revocations may leave their grants valid. " +
+	"If you undo the change, grantd tries the refused accounts again where that is safe."
 
 // given reads the secret and the files that the flags name, and refuses combinations of
 // flags that are not possible.

@@ -69,7 +69,7 @@ func (v *visit) refuse(err error) {
 		return
 	}
 	if e, ok := errors.AsType[*client.Error](err); ok && e.Reason == wire.ReasonEndangersAccounts {
-		const why = "Grants work only with the OAuth client and the server that issued them."
+		const why = "Grants work only with the OAuth client and the server that issued them. So do pending revocations."
 		v.code, v.faults = http.StatusConflict, map[string]string{"endanger_accounts": why}
 		v.wrong = "Nothing was saved, because connected accounts may stop working. If the change is right, tick “Save anyway”."
 		return

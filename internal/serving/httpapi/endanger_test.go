@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/grantd/grantd/internal/model"
+	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/internal/serving/httpapi/apitest"
 )
 
@@ -38,6 +39,21 @@ func TestPutIntegrationSparesOAuthAccounts(t *testing.T) {
 		isStored, hasReason := after.Version != before.Version, strings.Contains(rec.Body.String(), `"reason":"endangers_accounts"`)
 		if rec.Code != c.want || isStored != (c.want == http.StatusOK) || hasReason != (c.want == http.StatusConflict) {
 			t.Errorf("%+v: stored %v, %d %s", c, isStored, rec.Code, rec.Body)
+		}
+	}
+}
+
+func TestPutIntegrationWaitsForAMassRevocation(t *testing.T) {
+	for selected, want := range map[string]int{"": http.StatusConflict, "github": http.StatusConflict, "other": http.StatusOK} {
+		w := apitest.NewWorld(t)
+		for _, r := range w.Records {
+			r.Kind, r.State = model.KindOAuth2, model.StateDisconnected
+		}
+		if _, err := w.Registry.Jobs.AddRevocation(t.Context(), jobs.Job{ID: "r1", Integration: selected}); err != nil {
+			t.Fatal(err)
+		}
+		if rec := w.Call("PUT", "/v1/integrations/github", apitest.AdminKey, `{"provider":"github","client_id":"other"}`); rec.Code != want {
+			t.Errorf("during a revocation of %q: %d %s", selected, rec.Code, rec.Body)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"iter"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/grantd/grantd/internal/providers/catalog/inputs"
 	"github.com/grantd/grantd/internal/providers/catalog/loader"
 	"github.com/grantd/grantd/internal/providers/integration"
+	"github.com/grantd/grantd/internal/registry/jobs"
 	"github.com/grantd/grantd/wire"
 )
 
@@ -56,24 +58,51 @@ func (a *api) putIntegration(req *request) error {
 	return req.integration(status, in, append(warnings, in.Warnings()...)...)
 }
 
-// checkEndangered refuses a change after which the integration's grants may stop working. Other credentials do not
-// belong to one OAuth client, and work again as soon as the settings are right.
+// checkEndangered refuses a change after which the integration's grants may stop working, or cannot be revoked. Other
+// credentials do not belong to one OAuth client, and work again as soon as the settings are right.
 func (req *request) checkEndangered(id string, n wire.NewIntegration) error {
 	if n.EndangerAccounts || !req.a.Registry.Integrations.Endangers(id, n.MCPURL, specOf(n)) {
 		return nil
 	}
-	_, tenant := ownerOf(id)
-	_, found, err := req.findAccount(model.Query{Tenant: tenant, Integration: id, State: model.StateActive}, func(a model.AccountView) bool {
-		return a.Kind == model.KindOAuth2
-	})
-	if !found {
+	refusal := &problem{kind: kind{wire.CodeConflict, http.StatusConflict, "The change endangers accounts", 0}, reason: wire.ReasonEndangersAccounts}
+	const anyway = ` To store the change anyway, or to undo a wrong one, add "endanger_accounts": true.`
+	switch found, err := req.hasOAuthAccount(id, model.StateActive); {
+	case found:
+		refusal.detail = "The integration has active OAuth accounts, whose grants work only with the client and the server that issued them, so nothing was changed. " +
+			"To change clients, move the accounts with grantd link --move." + anyway
+		return refusal
+	case err != nil:
 		return err
 	}
-	return &problem{
-		kind: kind{wire.CodeConflict, http.StatusConflict, "The change endangers accounts", 0}, reason: wire.ReasonEndangersAccounts,
-		detail: "The integration has active OAuth accounts, whose grants work only with the client and the server that issued them, so nothing was changed. " +
-			`To change clients, move the accounts with grantd link --move. To store the change anyway, or to undo a wrong one, add "endanger_accounts": true.`,
+	if isRevoking, err := req.isRevokingAt(id); !isRevoking {
+		return err
 	}
+	refusal.detail = "A revocation is under way, and only the client and the server that issued a grant can revoke it, so nothing was changed. " +
+		"Wait until the revocation has finished." + anyway
+	return refusal
+}
+
+func (req *request) hasOAuthAccount(id string, state model.State) (bool, error) {
+	_, tenant := ownerOf(id)
+	_, found, err := req.findAccount(model.Query{Tenant: tenant, Integration: id, State: state}, func(a model.AccountView) bool {
+		return a.Kind == model.KindOAuth2
+	})
+	return found, err
+}
+
+// isRevokingAt reports whether grants of an integration may be waiting for their revocation. The delays lack those that
+// have yet to be tried, of which a mass revocation can have many.
+func (req *request) isRevokingAt(id string) (bool, error) {
+	delays, err := req.a.Revocations.Delays(&req.ctx, model.RevocationQuery{Integration: id})
+	if len(delays) > 0 || err != nil {
+		return len(delays) > 0, err
+	}
+	running, err := req.a.Registry.Jobs.Running()
+	selects := func(j jobs.Job) bool { return !j.Deletes() && (j.Integration == "" || j.Integration == id) }
+	if err != nil || !slices.ContainsFunc(running, selects) {
+		return false, err
+	}
+	return req.hasOAuthAccount(id, model.StateDisconnected)
 }
 
 // providerLookup finds an entry of the catalogue.

@@ -63,8 +63,8 @@ type Fields struct {
 	// secret that fails while the stored one works.
 	SkipSecretCheck bool `json:"skip_secret_check" options:"request"`
 	// Store another client id, token or refresh URL, issuer, MCP server, `connect_by` or `url_variables`, although the
-	// integration has active OAuth accounts, which may then stop working. Otherwise the answer is 409 `conflict` with
-	// the reason `endangers_accounts`.
+	// integration has active OAuth accounts or pending revocations, which may then fail. Otherwise the answer is 409
+	// `conflict` with the reason `endangers_accounts`.
 	EndangerAccounts bool `json:"endanger_accounts" options:"request"`
 	// A private key for signed JWTs or mutual TLS, as PEM, a JWK, or the JSON file of a Google service
 	// account. To have grantd generate one, send `generate` (for RS256), `generate:ES256`, `generate:PS256` or
