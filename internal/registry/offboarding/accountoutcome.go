@@ -8,6 +8,7 @@ import (
 
 	"github.com/grantd/grantd/internal/model"
 	"github.com/grantd/grantd/internal/model/outcomes"
+	"github.com/grantd/grantd/internal/providers/catalog"
 	"github.com/grantd/grantd/internal/registry/jobs"
 )
 
@@ -80,7 +81,22 @@ func (r *outcomeReader) ownOutcome(ctx context.Context, a model.AccountView) (ac
 		pending := model.RevocationStatus{Outcome: model.GrantPending}
 		return accountOutcome{RevocationStatus: pending, others: found.Others, needsDisconnect: true}, nil
 	}
-	return outcomeFor(r.job, &a.Account, &found, isReconnected, lines), nil
+	out := outcomeFor(r.job, &a.Account, &found, isReconnected, lines)
+	if out.Outcome == model.GrantNotRevocable && r.hadNoCredential(&a.Account, found.Last) {
+		out.Outcome = model.GrantAlreadyInvalid
+		out.Reason = model.ReasonNoTokens
+	}
+	return out, nil
+}
+
+// hadNoCredential reports whether a disconnect has destroyed only the placeholder key of an API that takes no credential.
+// An account that is older than the last change of its integration may have had a real key.
+func (o *Offboarding) hadNoCredential(a *model.Account, last *model.RevocationSummary) bool {
+	if last == nil || last.Reason != string(model.KindAPIKey) {
+		return false
+	}
+	in, ok := o.Owned.Integrations.Integration(last.Integration)
+	return ok && in.Entry.APICredential == catalog.NoCredential && !a.CreatedAt.Before(in.UpdatedAt)
 }
 
 // outcomeFor picks the outcome of the grant that a job is about, once the account no longer holds that.
