@@ -32,6 +32,7 @@ func RunCommand() command.Command {
 		conn     command.Connection
 		accounts []string
 		ttl      time.Duration
+		renewAWS bool
 	)
 	return command.Command{
 		Name:  "run",
@@ -45,7 +46,8 @@ the proxy's certificate. The program does not get the variables that begin with 
 If the account is a role at AWS, the program gets temporary credentials in AWS_ACCESS_KEY_ID,
 AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, and AWS_PROFILE is removed. These credentials are
 valid for 30 to 60 minutes. To obtain them, your grantd API key needs the permission
-tokens:read.
+tokens:read. With --renew-aws, the program instead gets a local address in
+AWS_CONTAINER_CREDENTIALS_FULL_URI, from which AWS's SDKs fetch new credentials as they need them.
 
 The command exits with the program's exit status. It exits with 127 if the program is not found,
 and with 126 if it cannot be run.`,
@@ -55,6 +57,7 @@ and with 126 if it cannot be run.`,
 				return command.CheckAccount(s)
 			})
 			flags.Duration(fs, &ttl, "ttl", 24*time.Hour, "length of `time` for which the program can call the API")
+			fs.BoolVar(&renewAWS, "renew-aws", false, "let the program's AWS SDK renew the credentials of a role. The SDK then ignores the files in ~/.aws")
 			conn.Register(fs)
 		},
 		Run: func(ctx context.Context, in *command.Input) error {
@@ -74,7 +77,19 @@ and with 126 if it cannot be run.`,
 			signals := make(chan os.Signal, 8)
 			signal.Notify(signals, relayed()...)
 			defer signal.Stop(signals) // not before the files of the proxy are gone
-			proxy, err := openLocalProxy(ctx, in, &conn, accounts, ttl)
+			options, role, err := proxyOptions(ctx, in, &conn, accounts, ttl)
+			if err != nil {
+				return err
+			}
+			if renewAWS {
+				server, err := serveRole(options, role)
+				if err != nil {
+					return err
+				}
+				defer server.close()
+				options.Environ = asRole(without(options.Environ, preferredToServer), server.variables)
+			}
+			proxy, err := localproxy.Open(options)
 			if err != nil {
 				return err
 			}
@@ -96,20 +111,20 @@ and with 126 if it cannot be run.`,
 	}
 }
 
-// openLocalProxy starts the proxy for the APIs of the accounts.
-func openLocalProxy(ctx context.Context, in *command.Input, conn *command.Connection, accounts []string, ttl time.Duration) (*localproxy.Proxy, error) {
+// proxyOptions returns the options of the proxy for the APIs of the accounts, and the name of the account that is a
+// role at AWS, if there is one.
+func proxyOptions(ctx context.Context, in *command.Input, conn *command.Connection, accounts []string, ttl time.Duration) (o localproxy.Options, roleOf string, err error) {
 	base, key, err := conn.Resolve(ctx, in)
 	if err != nil {
-		return nil, err
+		return o, "", err
 	}
 	transport := http.DefaultTransport.(*http.Transport).Clone()
 	transport.DisableCompression = true // the program gets answers as they are
 	c, err := client.New(base, key, client.Options{UserAgent: command.UserAgent, HTTP: &http.Client{Transport: transport, Timeout: time.Minute}})
 	if err != nil {
-		return nil, err
+		return o, "", err
 	}
-	o := localproxy.Options{Client: c, Environ: in.Environ, Upstream: in.Upstream(), TTL: ttl, Failed: func(err error) { command.Report(in.Env, in.Path, command.Explain(in, err)) }}
-	roleOf := ""
+	o = localproxy.Options{Client: c, Environ: in.Environ, Upstream: in.Upstream(), TTL: ttl, Failed: func(err error) { command.Report(in.Env, in.Path, command.Explain(in, err)) }}
 	for _, name := range accounts {
 		account, err := c.Account(ctx, name)
 		var role []string
@@ -118,16 +133,16 @@ func openLocalProxy(ctx context.Context, in *command.Input, conn *command.Connec
 		}
 		switch {
 		case err != nil:
-			return nil, fmt.Errorf("%w (account %s)", err, name)
+			return o, "", fmt.Errorf("%w (account %s)", err, name)
 		case role == nil:
 			o.Accounts = append(o.Accounts, account)
 		case roleOf != "" && roleOf != account.Name():
-			return nil, fmt.Errorf("%s and %s both are roles at AWS; start one program for each", roleOf, account.Name())
+			return o, "", fmt.Errorf("%s and %s both are roles at AWS; start one program for each", roleOf, account.Name())
 		default:
 			o.Environ, roleOf = asRole(o.Environ, role), account.Name()
 		}
 	}
-	return localproxy.Open(o)
+	return o, roleOf, nil
 }
 
 // notStarted reports why a program did not start.

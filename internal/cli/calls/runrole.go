@@ -14,8 +14,7 @@ import (
 // Programs sign their requests to AWS themselves. So grantd run gives them the three values of a role,
 // in the variables that the libraries of AWS read first.
 
-// roleTTL is how long the values of a role are valid at least when the program starts. Nothing
-// replaces them while it runs.
+// roleTTL is how long the values of a role are valid at least when the program gets them.
 const roleTTL = 30 * time.Minute
 
 // roleVariables returns the variables for an account that is a role at AWS; nil: it is none.
@@ -33,9 +32,17 @@ func roleVariables(ctx context.Context, c *client.Client, account wire.Account) 
 	return variablesOfRole(t), nil
 }
 
+// roleValues are the temporary credentials in the token of a role.
+type roleValues struct{ AccessKeyID, SecretAccessKey, SessionToken wire.Secret }
+
+func valuesOfRole(t wire.Token) (role roleValues, isRole bool) {
+	err := json.Unmarshal([]byte(t.AccessToken.Reveal()), &role)
+	return role, err == nil && role.AccessKeyID != "" && role.SecretAccessKey != ""
+}
+
 func variablesOfRole(t wire.Token) []string {
-	var role struct{ AccessKeyID, SecretAccessKey, SessionToken wire.Secret }
-	if json.Unmarshal([]byte(t.AccessToken.Reveal()), &role) != nil || role.AccessKeyID == "" || role.SecretAccessKey == "" {
+	role, isRole := valuesOfRole(t)
+	if !isRole {
 		return nil
 	}
 	return []string{"AWS_ACCESS_KEY_ID=" + role.AccessKeyID.Reveal(), "AWS_SECRET_ACCESS_KEY=" + role.SecretAccessKey.Reveal(), "AWS_SESSION_TOKEN=" + role.SessionToken.Reveal()}
@@ -49,8 +56,13 @@ var otherIdentity = []string{
 
 // asRole returns an environment in which a role is the only identity at AWS.
 func asRole(environ, role []string) []string {
-	return append(slices.DeleteFunc(slices.Clone(environ), func(variable string) bool {
+	return append(without(environ, otherIdentity), role...)
+}
+
+// without returns a copy of an environment that lacks the variables with some names.
+func without(environ, names []string) []string {
+	return slices.DeleteFunc(slices.Clone(environ), func(variable string) bool {
 		name, _, _ := strings.Cut(variable, "=")
-		return slices.Contains(otherIdentity, name)
-	}), role...)
+		return slices.Contains(names, name)
+	})
 }
