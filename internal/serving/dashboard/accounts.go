@@ -226,10 +226,10 @@ func (v *visit) collect(f client.AccountFilter) (found []wire.Account, next stri
 	}
 }
 
-// integrationList returns the integrations that the key sees. With a tenant, it leaves out those of other tenants.
-func (v *visit) integrationList(tenant string) (all []wire.Integration, err error) {
+// integrationList returns all integrations that the key sees.
+func (v *visit) integrationList() (all []wire.Integration, err error) {
 	for cursor := ""; ; {
-		list, err := v.api().TenantIntegrations(v.r.Context(), tenant, cursor, longList)
+		list, err := v.api().Integrations(v.r.Context(), cursor, longList)
 		if err != nil {
 			return nil, err
 		}

@@ -113,9 +113,9 @@ func (v *visit) showConnectForm(b connectBody) error {
 
 // integrationChoice is the content of the page on which a person chooses the integration of a new account.
 type integrationChoice struct {
-	Integrations []wire.Integration
-	Tenant       string
-	MayAdd       bool
+	integrationPage
+	Tenant string
+	MayAdd bool
 }
 
 // askToConnect answers GET /ui/connect.
@@ -126,11 +126,11 @@ func (v *visit) askToConnect() error {
 	}
 	if values.Get("integration") == "" {
 		tenant := values.Get("tenant")
-		all, err := v.integrationList(tenant)
+		page, err := v.integrationPage("/ui/connect", tenant)
 		if err != nil {
 			return err
 		}
-		return v.show("connectwhere", "Connect an account", integrationChoice{all, tenant, v.operates()})
+		return v.show("connectwhere", "Connect an account", integrationChoice{page, tenant, v.operates()})
 	}
 	in, err := v.api().Integration(v.r.Context(), v.value("integration"))
 	if err != nil {

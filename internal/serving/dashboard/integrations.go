@@ -16,7 +16,7 @@ const integrationsOnAPage = 100
 
 // integrations answers GET /ui/integrations.
 func (v *visit) integrations() error {
-	all, err := v.integrationList("")
+	page, err := v.integrationPage("/ui/integrations", "")
 	if err != nil {
 		return err
 	}
@@ -24,9 +24,8 @@ func (v *visit) integrations() error {
 	if err != nil {
 		return err
 	}
-	b := integrationsBody{MayChange: v.operates()}
-	all, b.pager = turnTo(all, v.pageNumber(), integrationsOnAPage, "/ui/integrations", url.Values{})
-	for _, in := range all {
+	b := integrationsBody{MayChange: v.operates(), First: page.First, Next: page.Next}
+	for _, in := range page.Integrations {
 		b.Integrations = append(b.Integrations, listedIntegration{in, accountsOf(st, in.ID), v.integrationStatus(ways["consent"], in, st)})
 	}
 	return v.show("integrations", "Integrations", b)
@@ -36,7 +35,32 @@ func (v *visit) integrations() error {
 type integrationsBody struct {
 	Integrations []listedIntegration
 	MayChange    bool
-	pager
+	First, Next  string // as in [integrationPage]
+}
+
+// integrationPage is one page of a list of integrations.
+type integrationPage struct {
+	Integrations []wire.Integration
+	First, Next  string // the addresses of other pages; empty: there is none
+}
+
+// integrationPage reads the page that the cursor in the address names. With a tenant, it leaves out the integrations of
+// other tenants.
+func (v *visit) integrationPage(path, tenant string) (integrationPage, error) {
+	list, err := v.api().TenantIntegrations(v.r.Context(), tenant, v.value("cursor"), integrationsOnAPage)
+	page := integrationPage{Integrations: list.Integrations}
+	query := url.Values{}
+	if tenant != "" {
+		query.Set("tenant", tenant)
+	}
+	if v.value("cursor") != "" {
+		page.First = strings.TrimSuffix(path+"?"+query.Encode(), "?")
+	}
+	if list.NextCursor != "" {
+		query.Set("cursor", list.NextCursor)
+		page.Next = path + "?" + query.Encode()
+	}
+	return page, err
 }
 
 // listedIntegration is an integration with the numbers of its accounts.

@@ -145,7 +145,7 @@ func TestManyIntegrationsCanAllBeReached(t *testing.T) {
 		w.Call("PUT", fmt.Sprintf("/v1/integrations/z%03d", i), apitest.AdminKey, `{"provider":"github","client_id":"c"}`)
 	}
 	p.SeesNot("/ui/integrations", "z100")
-	p.Sees(linkOn(p, "/ui/integrations", "Next page"), "z100", "Previous page")
+	p.Sees(linkOn(p, "/ui/integrations", "Next page"), "z100", "First page")
 	p.Sees("/ui/accounts?integration=z100", `<input name="integration" value="z100"`, "<option>z000</option>")
 }
 
@@ -244,4 +244,31 @@ func TestPagesShowTheNotesOfAnEntry(t *testing.T) {
 		p.Sees(page, "The proxy adds the header x-api-key.")
 	}
 	p.SeesNot("/ui/start?provider=custom", "Notes on this provider")
+}
+
+func TestPagesOfIntegrationsReadOnlyWhatTheyShow(t *testing.T) {
+	w := apitest.NewWorld(t)
+	p := w.SignIn(t, apitest.AdminKey)
+	paths := []string{"/ui/connect", "/ui/integrations"}
+	added := 0
+	allocationsWith := func(integrations int) (all []float64) {
+		for ; added < integrations; added++ {
+			w.Call("PUT", fmt.Sprintf("/v1/integrations/crm~t%03d", added), apitest.AdminKey, `{"provider":"github","client_id":"c"}`)
+		}
+		for _, path := range paths {
+			all = append(all, testing.AllocsPerRun(3, func() { p.Get(path) }))
+		}
+		return all
+	}
+	p.SeesNot("/ui/connect", `<input name="tenant"`, "Next page")
+	few := allocationsWith(100)
+	many := allocationsWith(400)
+	for i, path := range paths {
+		if many[i] > 1.4*few[i] {
+			t.Errorf("%s makes %.0f allocations with 100 integrations, and %.0f with 400", path, few[i], many[i])
+		}
+	}
+	p.Sees("/ui/connect", `<input name="tenant"`)
+	p.Sees(linkOn(p, "/ui/connect", "Next page"), "crm~t150", "First page")
+	p.Sees("/ui/connect?tenant=t399", "crm~t399", "<b>github</b>")
 }

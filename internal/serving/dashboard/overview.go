@@ -82,7 +82,7 @@ func (v *visit) overview() error {
 	if err != nil {
 		return err
 	}
-	known, err := v.integrationList("")
+	known, err := v.integrationList()
 	if err != nil {
 		return err
 	}

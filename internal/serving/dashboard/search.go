@@ -59,7 +59,7 @@ func (v *visit) search() error {
 	if b.Tenants, err = v.searchTenants(client.TenantFilter{Search: b.Text, Limit: resultsOfAKind}); err != nil {
 		return err
 	}
-	if b.Integrations, err = v.integrationList(""); err != nil {
+	if b.Integrations, err = v.integrationList(); err != nil {
 		return err
 	}
 	b.Integrations = slices.DeleteFunc(b.Integrations, func(in wire.Integration) bool { return !b.matches(in.ID, in.Provider, in.ClientID) })
