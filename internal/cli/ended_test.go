@@ -18,6 +18,18 @@ func (p *pipeline) as(key, command string, code int, wants ...string) string {
 	return p.run(command, code, wants...)
 }
 
+func TestDeletingAPrunedKeyWithdrawsItsValue(t *testing.T) {
+	p := newPipeline(t)
+	p.run("apply -f FILE", 0)
+	p.write("keys:")
+	p.run("apply -f FILE --prune", 0, "4 to delete")
+	p.run("keys delete worker --dry-run", 0, "Nothing was changed")
+	p.run("keys delete worker", 0)
+	p.run("keys delete worker", 1, "not_found")
+	p.write(appliedFile)
+	p.run("apply -f FILE", 1, "withdrawn as of 20", "--reinstate keys/worker")
+}
+
 func TestApplyBringsNothingBackByAccident(t *testing.T) {
 	p := newPipeline(t)
 	p.run("apply -f FILE", 0)

@@ -34,7 +34,7 @@ var rowsOfKinds = map[string]string{
 	"Revocations, deletions, reports and receipts": "accountless/ revocation/ deletion/ user-deletion/ deleted-user/ Revocation Deletion UserDeletion",
 	"Audit log":                                    "tagAudit purposeRecord purposeBlock purposeExport",
 	"Backups":                                      "signedAs backups/ chunks/ locks/ marks/",
-	"Declarations for `grantd apply`":              "managed/ withdrawn/",
+	"Declarations for `grantd apply`":              "managed/ withdrawn/ pruned-key/",
 	"Cursors and positions":                        "FieldCursor FieldPosition",
 	"Settings of the cluster":                      "setting/ installation/ node/ shard/ tagFormat tagLocal tagStable FieldGrantKey FieldSigningKey Takeover Copy",
 }

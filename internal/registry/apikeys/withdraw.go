@@ -23,9 +23,15 @@ func (st *Store) DeleteKey(ctx context.Context, id string) error {
 	return st.deleteKey(ctx, id, func(old *keyEntry) error { return st.withdrawValues(ctx, old, nil) })
 }
 
-// PruneKey is [Store.DeleteKey] for a key whose present value may be declared again.
+// PruneKey is [Store.DeleteKey] for a key whose present value may be declared again, until
+// [Store.WithdrawPruned] withdraws it.
 func (st *Store) PruneKey(ctx context.Context, id string) error {
-	return st.deleteKey(ctx, id, func(old *keyEntry) error { return st.withdrawValues(ctx, old, &keyEntry{hash: old.hash}) })
+	return st.deleteKey(ctx, id, func(old *keyEntry) error {
+		if err := st.withdrawValues(ctx, old, &keyEntry{hash: old.hash}); err != nil || !old.declared {
+			return err
+		}
+		return st.withdrawn.RememberPruned(ctx, id, old.hash, withdrawn.Record{At: time.Now().UTC(), Pool: old.pool()})
+	})
 }
 
 func (st *Store) deleteKey(ctx context.Context, id string, withdraw func(old *keyEntry) error) error {
@@ -68,10 +74,12 @@ func (st *Store) withdrawValues(ctx context.Context, old, next *keyEntry) error 
 
 func (k *keyEntry) pool() string {
 	if k.declared || IsAdminKey(k.ID) {
-		return withdrawn.PoolOf(k.Tenant, "declared key")
+		return declaredPool(k.Tenant)
 	}
 	return withdrawn.PoolOf(k.Tenant, "generated key")
 }
+
+func declaredPool(tenant string) string { return withdrawn.PoolOf(tenant, "declared key") }
 
 // checkValueNotWithdrawn refuses a withdrawn value for the key old, which is nil for a new key. A key can go
 // back to its previous value during the overlap.

@@ -291,4 +291,20 @@ func TestManyDeletedKeysPushNoDeclaredOneOut(t *testing.T) {
 	})
 }
 
+func TestOnlyTheNewestPrunedKeysAreRemembered(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		kv := &registrytest.KV{}
+		o := operator{t, storestest.Open(t, kv, nil)}
+		o.must("key", "file=f, x=a, y=b, prune x, prune y")
+		if err := withdrawn.New(kv).Trim(t.Context(), 1); err != nil {
+			t.Fatal(err)
+		}
+		for id, want := range map[string]error{"x": model.ErrNotFound, "y": nil} {
+			if err := o.r.Keys.WithdrawPruned(t.Context(), o.caller("f"), id); !errors.Is(err, want) {
+				t.Errorf("%s: got %v, want %v", id, err, want)
+			}
+		}
+	})
+}
+
 func traceIn(r *stores.Set, s leak.Suspect) *leak.Trace { return leak.NewTrace(r.Keys, r.Webhooks, s) }

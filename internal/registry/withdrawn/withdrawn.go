@@ -127,8 +127,10 @@ type storedWithdrawal struct {
 }
 
 // WithdrawalsIn reads the withdrawals of a store.
-func WithdrawalsIn(kv registry.KV) (all Withdrawals, err error) {
-	err = kv.Scan(prefixWithdrawn, func(key string, value []byte, rev uint64) error {
+func WithdrawalsIn(kv registry.KV) (Withdrawals, error) { return recordsIn(kv, prefixWithdrawn) }
+
+func recordsIn(kv registry.KV, prefix string) (all []storedWithdrawal, err error) {
+	err = kv.Scan(prefix, func(key string, value []byte, rev uint64) error {
 		w := storedWithdrawal{key: key, rev: rev}
 		if err := json.Unmarshal(value, &w.Record); err != nil {
 			return fmt.Errorf("record %s: %w", key, err)
@@ -139,9 +141,13 @@ func WithdrawalsIn(kv registry.KV) (all Withdrawals, err error) {
 	return all, err
 }
 
-// Trim removes the oldest records of the largest pools, until only keep are left.
+// Trim removes the oldest records of the largest pools, until only keep withdrawals and keep pruned keys are left.
 func (st *Store) Trim(ctx context.Context, keep int) error {
-	all, err := WithdrawalsIn(st.kv)
+	return errors.Join(st.trim(ctx, prefixWithdrawn, keep), st.trim(ctx, prefixPruned, keep))
+}
+
+func (st *Store) trim(ctx context.Context, prefix string, keep int) error {
+	all, err := recordsIn(st.kv, prefix)
 	if err != nil || len(all) <= keep {
 		return err
 	}

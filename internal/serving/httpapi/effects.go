@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"cmp"
+	"errors"
 	"net/http"
 	"time"
 
@@ -75,6 +76,7 @@ func (f *forecast) changeOfKey(c wire.PlannedChange) error {
 	req := f.req
 	keys := req.a.Registry.Keys
 	old, exists := keys.Key(c.ID)
+	isVisible := exists && req.key.Covers(old)
 	var (
 		change apikeys.Change
 		next   *access.Key
@@ -84,7 +86,12 @@ func (f *forecast) changeOfKey(c wire.PlannedChange) error {
 	case c.Action == wire.ChangeUpdate:
 		change, err = req.keyChange(c.ID, c.Fields)
 		change.Fresh = apikeys.NewKeyText(c.ID)
-	case !exists || !req.key.Covers(old):
+	case !isVisible && c.Action == wire.ChangeDelete:
+		if err := keys.CheckWithdrawPruned(req.key, c.ID); !errors.Is(err, model.ErrNotFound) {
+			return err
+		}
+		return notFound()
+	case !isVisible:
 		return notFound()
 	case c.Action == wire.ChangeDelete, c.Action == wire.ChangeRetire:
 		if err := keys.CheckMayReplace(req.key.Makes(), c.ID); err != nil {

@@ -3,6 +3,7 @@ package httpapi
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"iter"
 	"net/http"
 	"slices"
@@ -279,23 +280,41 @@ func (a *api) getKey(req *request) error {
 }
 
 func (a *api) deleteKey(req *request) error {
-	k, err := req.keyInPath()
-	if err != nil {
+	id, err := req.pathID("key id")
+	if err = cmp.Or(err, req.need(wire.PermAdmin)); err != nil {
 		return err
 	}
 	prune, err := flagOf(req.r.URL.Query(), "prune")
-	if err = cmp.Or(err, a.Registry.Keys.CheckMayReplace(req.key.Makes(), k.ID)); err != nil {
+	if err != nil {
 		return err
 	}
-	remove := a.Registry.Keys.DeleteKey
-	if prune {
-		remove = a.Registry.Keys.PruneKey
-	}
-	if err := remove(&req.ctx, k.ID); err != nil {
+	if err := req.removeKey(id, prune); errors.Is(err, model.ErrNotFound) {
+		return notFound()
+	} else if err != nil {
 		return err
 	}
 	req.WriteHeader(http.StatusNoContent)
 	return nil
+}
+
+// removeKey deletes or prunes a key. The deletion of a key that is pruned already withdraws its value.
+func (req *request) removeKey(id string, prune bool) error {
+	keys := req.a.Registry.Keys
+	k, exists := keys.Key(id)
+	isVisible := exists && req.key.Covers(k)
+	switch {
+	case !isVisible && prune:
+		return model.ErrNotFound
+	case !isVisible:
+		return keys.WithdrawPruned(&req.ctx, req.key, id)
+	}
+	if err := keys.CheckMayReplace(req.key.Makes(), id); err != nil {
+		return err
+	}
+	if prune {
+		return keys.PruneKey(&req.ctx, id)
+	}
+	return keys.DeleteKey(&req.ctx, id)
 }
 
 func keyOf(k *access.Key) wire.Key {
