@@ -149,3 +149,42 @@ func TestLinkOfAnEarlierReleaseEndsByALaterRevocation(t *testing.T) {
 		}
 	})
 }
+
+// A link is cancelled before its disconnect or revocation reaches the account, which is therefore still active here.
+func TestACancelledLinkDoesNotSayThatTheAccountStays(t *testing.T) {
+	for name, e := range endings {
+		bubble(t, func(t *testing.T, r *rig) {
+			r.signIn(NewLink{Ref: crm}, profileOf("ada"))
+			link := r.link(NewLink{Ref: crm, Origin: byBackend})
+			failed := r.comeBack(link, r.start(link), profileOf("eve"))
+			if err := e.do(r, IDOf(link)); err != nil {
+				t.Fatal(err)
+			}
+			if got := r.reload(failed); got.KeepsAccount == e.ends {
+				t.Errorf("%s, after a failure: %+v", name, got.Result)
+			}
+		})
+		for _, confirmURL := range []string{"", "https://app.example.com/confirm"} {
+			bubble(t, func(t *testing.T, r *rig) {
+				r.signIn(NewLink{Ref: crm}, profileOf("ada"))
+				link := r.link(NewLink{Ref: crm, Origin: byBackend, ConfirmURL: confirmURL})
+				end := func() {
+					if err := e.do(r, IDOf(link)); err != nil {
+						t.Error(err)
+					}
+				}
+				if confirmURL == "" {
+					r.protocol.during = end
+				}
+				v := r.comeBack(link, r.start(link), profileOf("ada"))
+				if confirmURL != "" {
+					end()
+					v = r.reload(v)
+				}
+				if v.KeepsAccount || (v.Outcome == OutcomeEnded) != e.ends {
+					t.Errorf("%s, with the confirm URL %q: %+v", name, confirmURL, v.Result)
+				}
+			})
+		}
+	}
+}

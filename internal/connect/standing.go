@@ -120,7 +120,7 @@ func (s *snapshot) decideUnused(named attempt, isNamed bool) standing {
 	}
 	isInvalid := s.isEnded || out.outcome == OutcomeEnded || out.outcome == OutcomeChanged || s.link.isRefusedBy(s.account)
 	out.mayTryAgain = isOpen && !isInvalid
-	out.keepsAccount = s.hasActiveAccount() && !out.hasInvalidated
+	out.keepsAccount = s.accountStays(out.outcome) && !out.hasInvalidated
 	return out
 }
 
@@ -137,7 +137,7 @@ func (s *snapshot) decideUsed(winner attempt) standing {
 		out.outcome = OutcomePending
 	case h.Step == stepFailed || h.waits() && (s.isEnded || !s.now.Before(h.Until)):
 		out.ending = s.endingOfDropped()
-		out.keepsAccount = s.hasActiveAccount() && out.outcome != OutcomeWrongUser
+		out.keepsAccount = s.accountStays(out.outcome) && out.outcome != OutcomeWrongUser
 	case h.Step == stepChoosing:
 		out.outcome, out.mayTryAgain = OutcomeChoose, s.now.Before(r.againUntil())
 	default:
@@ -192,8 +192,12 @@ func (r *record) wasTakenOver(a *model.AccountView) bool {
 	})
 }
 
-func (s *snapshot) hasActiveAccount() bool {
-	return s.account != nil && s.account.State == model.StateActive && !s.link.isRefusedBy(s.account)
+// accountStays reports whether the person is known to keep an active account after a failure. That is not known for a
+// cancelled link, because a disconnect or a revocation may have yet to reach the account, or another person has taken it over.
+func (s *snapshot) accountStays(failure Outcome) bool {
+	isCancelled := s.isEnded || failure == OutcomeEnded
+	isActive := s.account != nil && s.account.State == model.StateActive
+	return isActive && !isCancelled && !s.link.isRefusedBy(s.account)
 }
 
 // namedAttempt returns the flow that the request names, if it belongs to the request's browser.
