@@ -28,7 +28,7 @@ const (
 // What is known of the grant of a restored account; see Account.Restored.
 const (
 	RestoredWaiting   = "waiting"   // its refresh token was not tried yet
-	RestoredUnchecked = "unchecked" // it has none, so only use shows whether it works
+	RestoredUnchecked = "unchecked" // it has none or is observed, so only use shows whether it works
 	RestoredLive      = "live"      // the provider has given a new token since
 )
 
@@ -105,7 +105,7 @@ type Account struct {
 	UpdatedAt     Time           `json:"updated_at"`
 	ConnectionLog *ConnectionLog `json:"connection_log,omitempty"` // absent: not recorded yet
 	// Present if the account was restored from a backup. `waiting` means that its refresh token has not been
-	// tried yet. `unchecked` means that it has no refresh token to try. `live` means that the provider has
+	// tried yet. `unchecked` means that it has no refresh token to try, or is observed. `live` means that the provider has
 	// issued a new token since the restore.
 	Restored string `json:"restored,omitempty" values:"RestoredWaiting.."`
 	// Present and true if grantd lets the access token expire, because nobody has used the account lately. The

@@ -88,7 +88,7 @@ export type Account = {
   /** When the account last changed. */
   updated_at: (string | null)
   connection_log?: ConnectionLog
-  /** Present if the account was restored from a backup. `waiting` means that its refresh token has not been tried yet. `unchecked` means that it has no refresh token to try. `live` means that the provider has issued a new token since the restore. */
+  /** Present if the account was restored from a backup. `waiting` means that its refresh token has not been tried yet. `unchecked` means that it has no refresh token to try, or is observed. `live` means that the provider has issued a new token since the restore. */
   restored?: ("waiting" | "unchecked" | "live")
   /** Present and true if grantd lets the access token expire, because nobody has used the account lately. The next caller then waits for one refresh. */
   resting?: true

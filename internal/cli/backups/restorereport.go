@@ -112,6 +112,10 @@ func restoredGrant(a wire.Account, quiet bool) (grant, why string) {
 		return grantNeedsReauth, a.Reason
 	case a.Restored == wire.RestoredLive:
 		return grantLive, "refreshed " + output.Time(a.LastRefreshAt)
+	case a.Observed && !a.HandedBackAt.IsZero():
+		return grantUnchecked, "was handed back at " + output.Time(a.HandedBackAt) + ", so grantd does not refresh it"
+	case a.Observed:
+		return grantUnchecked, "is observed, so grantd does not refresh it"
 	case a.Restored == wire.RestoredWaiting && quiet:
 		return grantWaiting, "is not tried before grantd takeover"
 	case a.Restored == wire.RestoredWaiting:

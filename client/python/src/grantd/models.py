@@ -110,8 +110,8 @@ class AccountInfo:
     while an earlier release answers for it."""
     restored: str | None = None
     """Present if the account was restored from a backup. `waiting` means that its refresh token has
-    not been tried yet. `unchecked` means that it has no refresh token to try. `live` means that the
-    provider has issued a new token since the restore."""
+    not been tried yet. `unchecked` means that it has no refresh token to try, or is observed.
+    `live` means that the provider has issued a new token since the restore."""
     resting: bool = False
     """Present and true if grantd lets the access token expire, because nobody has used the account
     lately. The next caller then waits for one refresh."""
