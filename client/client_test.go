@@ -154,6 +154,11 @@ func TestErrorsCarryWhatTheServerSaid(t *testing.T) {
 	if client.CodeOf(io.EOF) != "" {
 		t.Error("a foreign error has a code")
 	}
+	for err, want := range map[error]string{err: "timeout", fmt.Errorf("x: %w", err): "timeout", io.EOF: "", nil: ""} {
+		if got := client.ReasonOf(err); got != want {
+			t.Errorf("the reason of %v is %q, want %q", err, got, want)
+		}
+	}
 }
 
 // TestAnswersThatAreNotGrantdsAreNotRepeated uses a server that is not grantd. Its answers may

@@ -48,6 +48,15 @@ func CodeOf(err error) wire.Code {
 	return ""
 }
 
+// ReasonOf returns the reason of the error that [FindError] finds, such as [wire.ReasonWithdrawn]. It is empty
+// if there is no such error, or if it has no reason.
+func ReasonOf(err error) string {
+	if e := FindError(err); e != nil {
+		return e.Reason
+	}
+	return ""
+}
+
 // final reports whether err means that there is no token until a person acts.
 func final(err error) bool {
 	var e *Error

@@ -6,7 +6,6 @@ import (
 	"crypto/x509"
 	"encoding/json"
 	"encoding/pem"
-	"errors"
 	"fmt"
 	"maps"
 	"reflect"
@@ -195,8 +194,7 @@ func Edit(ctx context.Context, c *client.Client, id string, change func(old *wir
 }
 
 func endangersAccounts(err error) bool {
-	refusal, ok := errors.AsType[*client.Error](err)
-	return ok && refusal.Reason == wire.ReasonEndangersAccounts
+	return client.ReasonOf(err) == wire.ReasonEndangersAccounts
 }
 
 const endangeredWarning = "grants work only with the OAuth client and the server that issued them. After this change, each OAuth account may " +

@@ -172,7 +172,7 @@ func refuseIfDeletedBefore(ctx context.Context, c *client.Client, target deletio
 // follow starts the deletion and waits until it finishes.
 func (o *deleteFlags) follow(ctx context.Context, in *command.Input, target deletionTarget) error {
 	d, err := target.start(ctx)
-	if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Reason == wire.ReasonTakenOver {
+	if client.ReasonOf(err) == wire.ReasonTakenOver {
 		return command.Usagef("nothing was deleted; to delete the accounts that were taken over with the user, add --include-taken-over")
 	}
 	if client.CodeOf(err) == wire.CodeConflict && !o.again {

@@ -1,7 +1,6 @@
 package dashboard
 
 import (
-	"errors"
 	"maps"
 	"net/http"
 	"regexp"
@@ -64,11 +63,11 @@ var named = regexp.MustCompile(`\b(` + strings.Join(slices.Sorted(maps.Keys(fiel
 // refuse notes why something was not done, for the page that shows the form again: at the field
 // that is wrong, or above the page.
 func (v *visit) refuse(err error) {
-	if e, ok := errors.AsType[*client.Error](err); ok && e.Reason == wire.ReasonSecretRefused {
+	if client.ReasonOf(err) == wire.ReasonSecretRefused {
 		v.fault(fields["client_secret"], "The provider refuses this secret, and accepts the stored one. Copy it again, or tick “Store it without a check”.")
 		return
 	}
-	if e, ok := errors.AsType[*client.Error](err); ok && e.Reason == wire.ReasonEndangersAccounts {
+	if client.ReasonOf(err) == wire.ReasonEndangersAccounts {
 		const why = "Grants work only with the OAuth client and the server that issued them. So do pending revocations."
 		v.code, v.faults = http.StatusConflict, map[string]string{"endanger_accounts": why}
 		v.wrong = "Nothing was saved, because connected accounts may stop working. If the change is right, tick “Save anyway”."

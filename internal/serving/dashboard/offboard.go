@@ -2,7 +2,6 @@ package dashboard
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"net/url"
 	"slices"
@@ -193,7 +192,7 @@ func (v *visit) offboard() error {
 		if err == nil {
 			return v.back(l.Path("deletion"), "")
 		}
-		if refusal, ok := errors.AsType[*client.Error](err); !ok || refusal.Reason != wire.ReasonTakenOver {
+		if client.ReasonOf(err) != wire.ReasonTakenOver {
 			return err
 		}
 		v.code, v.wrong = http.StatusConflict, "Nothing was deleted. Confirm each account that another person has taken over."
