@@ -59,8 +59,8 @@ The secret with which the provider signs its webhooks comes from $` + envvar.Sig
 empty, an existing integration keeps its signing secret.
 
 Grants work only with the OAuth client and the server that issued them. If the integration has
-active OAuth accounts, the command therefore asks you to confirm another client id, token URL,
-issuer or MCP server. In a script, such a change needs --yes.
+active OAuth accounts or pending revocations, the command therefore asks you to confirm another
+client id, token URL, issuer or MCP server. In a script, such a change needs --yes.
 
 With --tenant, the integration belongs to that tenant alone, and takes the place of the common
 integration ID in its links and sessions.`,
