@@ -140,6 +140,7 @@ func (r request) allows(few, many work, added size) bool {
 type neighbourhood struct {
 	*nodetest.Cluster
 	handler http.Handler
+	started time.Time
 	tenants int
 	// otherUsers is how many users with objectsOfAUser each of those tenants has before its first request.
 	otherUsers int
@@ -149,7 +150,7 @@ const costShards = 2
 
 func startNeighbourhood(t *testing.T) *neighbourhood {
 	t.Helper()
-	n := &neighbourhood{}
+	n := &neighbourhood{started: time.Now()}
 	outside := nodetest.RoundTripFunc(func(r *http.Request) (*http.Response, error) {
 		if r.URL.Host == "idp.test" {
 			return n.Provider.RoundTripper().RoundTrip(r)
@@ -192,8 +193,8 @@ func (n *neighbourhood) size() (s size) {
 func (n *neighbourhood) measure() []work {
 	start := time.Now()
 	least := n.round()
-	// Periodic work starts on whole seconds, and the wait for a job takes halves. So if the rounds are a quarter of a
-	// second out of step, no request meets such work in both.
+	// Periodic work starts on whole seconds. So if the rounds are a quarter of a second out of step, no short request
+	// meets such work in both. Jobs take longer, and need avoidHealthCheck.
 	time.Sleep(time.Second - time.Since(start)%time.Second + time.Second/4)
 	for i, w := range n.round() {
 		least[i] = work{min(least[i].Scanned, w.Scanned), min(least[i].Allocations, w.Allocations)}
@@ -214,6 +215,9 @@ func (n *neighbourhood) round() []work {
 	n.awaitJobs()
 	all := make([]work, len(tenantRequests))
 	for i, r := range tenantRequests {
+		if r.finishes {
+			n.avoidHealthCheck()
+		}
 		before := workSoFar()
 		v.send(r)
 		if r.finishes {
@@ -228,6 +232,15 @@ func (n *neighbourhood) round() []work {
 		n.T.FailNow()
 	}
 	return all
+}
+
+// avoidHealthCheck lets the next periodic check of the health pass, if a job that starts now could still be running
+// then. That check reads the reports of all webhooks, and the sweeps of each minute coincide with it.
+func (n *neighbourhood) avoidHealthCheck() {
+	const period, longestJob = 10 * time.Second, 4 * time.Second
+	if untilCheck := period - time.Since(n.started)%period; untilCheck < longestJob {
+		time.Sleep(untilCheck.Truncate(time.Second) + time.Second) // Whole seconds keep the rounds out of step.
+	}
 }
 
 func (n *neighbourhood) awaitJobs() {

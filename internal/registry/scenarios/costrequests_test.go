@@ -20,6 +20,9 @@ var tenantRequests = alsoAsOperator(slices.Concat(
 // An erasure reads the kept events once.
 func readsEvents(added size) int64 { return added.events }
 
+// A tenant's deletion takes one or two seconds, and the looks at the job in a second scan about 50 entries.
+func deletesTenant(added size) int64 { return readsEvents(added) + 100 }
+
 // Each group compares its webhooks with the registry's.
 // It compares again if the registry changes meanwhile, which depends on the order of goroutines.
 func changesWebhook(added size) int64 { return added.webhooks * (3*(costShards+1) + 4) }
@@ -295,8 +298,7 @@ var leavingRequests = []request{
 	{as: tenantAdmin, line: "GET /v1/tenants/$tenant/users/ann/deletion"},
 	{as: tenantAdmin, line: "GET /v1/tenants/$tenant/users/ann/receipt"},
 	{as: tenantAdmin, line: "DELETE /v1/webhooks/hook", reads: changesWebhook},
-	// It takes so long that the periodic check of the health can fall into each round.
-	{as: operator, line: "DELETE /v1/tenants/$tenant", finishes: true, reads: readsReportsAndEvents},
+	{as: operator, line: "DELETE /v1/tenants/$tenant", finishes: true, reads: deletesTenant},
 	{as: operator, line: "GET /v1/tenants/$tenant/deletion"},
 	{as: operator, line: "GET /v1/tenants/$tenant/receipt"},
 }
