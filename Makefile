@@ -153,6 +153,7 @@ soak-packages: ## run the random tests beside the code with many seeds
 	$(GO) test -count 1 -run TestCrashInAnyStepOfAReplacement ./cluster/consensus -replacement.seed $(FIRST)
 	$(GO) test -count 1 -timeout 2h -cpu 1 -run AgreesWithTheAPI ./internal/connect/scenarios -walk.seeds $$((5 * $(SEEDS)))
 	$(GO) test -count 1 -timeout 2h -run TestWhatWasEndedStaysEnded ./internal/registry/scenarios -ending.seeds $(SEEDS)
+	$(GO) test -count 1 -timeout 2h -run TestNoConsentIsLost ./actors/scenarios -leak.seeds $$((5 * $(SEEDS)))
 	$(GO) test -count 1 -run TestEntriesReadForEachAccount ./actors/schedule -backlog.entries 1000000
 	$(GO) test -count 1 -timeout 2h -run TestNoGrantIsLostWhileAccountsChangeSides ./internal/cli -sides.seeds $(SEEDS)
 

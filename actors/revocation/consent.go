@@ -36,8 +36,8 @@ func (r *Revoker) Conflict(q model.ConsentQuery) (strictest model.RevocationConf
 			strictest = max(strictest, e.conflictWith(&q, mayRevokeOthers(in), now))
 		}
 	}
-	for _, a := range r.index.abandonedFor(&q, now) {
-		if mayRevokeOthers(r.integration(a.Integration)) {
+	for _, f := range r.index.finishedFor(&q, now) {
+		if mayRevokeOthers(r.integration(f.Integration)) {
 			return model.ConflictPending, err
 		}
 	}

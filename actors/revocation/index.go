@@ -23,9 +23,8 @@ type index struct {
 	pending  groups[string]    // by tenant
 	revoking groups[string]    // the same, by the grant's id
 	nPending int
-	// abandoned has the finished revocations of which a request may still take effect, the oldest first. The store has
-	// none of them, so a reset keeps them.
-	abandoned []abandoned
+	// finished begins with the oldest. The store has none of them, so a reset keeps them.
+	finished []finished
 }
 
 // entry describes a stored revocation. It is never changed.
@@ -37,6 +36,10 @@ type entry struct {
 	isForced bool // it spares no other holder
 	// hasUnknownOutcome is about any request that this leader knows of, because a later answer does not settle an earlier one.
 	hasUnknownOutcome bool
+}
+
+func entryOf(v *model.Revocation) *entry {
+	return &entry{RevocationSummary: v.Summary(), due: v.Due(), user: v.Account.User, grantIDs: grantIDs(&v.Account), isForced: !v.SparesOthers()}
 }
 
 type groups[K comparable] map[K]map[*entry]struct{}
@@ -73,7 +76,7 @@ func (x *index) written(added, removed []model.Revocation) {
 	}
 	for i := range removed {
 		if !slices.ContainsFunc(added, hasID(removed[i].ID)) {
-			x.noteFinished(x.remove(&removed[i]), time.Now())
+			x.noteRemoved(x.remove(&removed[i]), time.Now())
 		}
 	}
 	for i := range added {
@@ -88,8 +91,7 @@ func (x *index) written(added, removed []model.Revocation) {
 
 func (x *index) put(v *model.Revocation) {
 	earlier := x.remove(v)
-	e := &entry{RevocationSummary: v.Summary(), due: v.Due(), user: v.Account.User, grantIDs: grantIDs(&v.Account)}
-	e.isForced = !v.SparesOthers()
+	e := entryOf(v)
 	e.hasUnknownOutcome = isOutcomeUnknown(v.Answer) || earlier != nil && earlier.hasUnknownOutcome
 	x.accounts.add(e.due.Ref, e)
 	if e.Outcome == model.GrantPending {

@@ -76,6 +76,9 @@ func (r *Revoker) revokeNow(ctx context.Context, f *facts, d decision) error {
 		if res.wasInvalid = errors.Is(err, errWasInvalid); res.wasInvalid {
 			return nil
 		}
+		if err == nil {
+			r.index.noteAccepted(&f.Revocation)
+		}
 		return err
 	})
 	switch {

@@ -32,6 +32,7 @@ type consents struct {
 // providerQuirks has answers as a status, a space and a body.
 type providerQuirks struct {
 	revocationTime  time.Duration
+	answerDelay     time.Duration // after a request has taken effect
 	duringExchange  func()
 	revocation      string // to all revocations
 	deadRevocation  string // to those of a dead token
@@ -89,6 +90,7 @@ func (p *consents) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		q.duringExchange()
 	}
 	status, body, _ := strings.Cut(p.answer(r), " ")
+	time.Sleep(q.answerDelay)
 	code := 0
 	_, _ = fmt.Sscan(status, &code)
 	if strings.HasPrefix(body, "{") {

@@ -12,6 +12,8 @@ type ConsentQuery struct {
 	Integration string `json:"integration"`
 	// GrantIDs are known only once the provider has issued the grant.
 	GrantIDs [][]byte `json:"grant_ids,omitempty"`
+	// GrantAge is the time since that grant was asked for. It is no instant, because the nodes' clocks differ.
+	GrantAge time.Duration `json:"grant_age,omitempty"`
 }
 
 // RevocationConflict says how a pending revocation affects a consent. Higher values are stricter. Nodes exchange the numbers.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"iter"
 	"net/http"
 	"time"
 
@@ -16,8 +17,10 @@ func (core *Core) newIntake(c CoreConfig) *intake.Service {
 	cfg := intake.Config{
 		KV: linkKV{core.Member.WriteThrough(), core.host.KV()}, Accounts: connectAccounts{core}, Profiles: core.Registry.Profiles,
 		Integrations: core.Registry.Integrations, Revocations: core.Registry.Jobs.Revocations, Logger: core.log,
-		Identify:           func(ctx context.Context, g intake.Grant) error { return core.installReceiver.KeepUnidentified(ctx, g) },
-		DisconnectEarly:    func(ctx context.Context, ref model.Ref) error { return core.Offboarding.DisconnectEarly(ctx, ref) },
+		Identify: func(ctx context.Context, g intake.Grant) error { return core.installReceiver.KeepUnidentified(ctx, g) },
+		DisconnectEarly: func(ctx context.Context, accounts iter.Seq2[*model.AccountView, error]) error {
+			return core.Offboarding.DisconnectEarly(ctx, accounts)
+		},
 		RevocationConflict: Revocations{core}.Conflict,
 		TestGrant:          core.testGrant, HasAccessToken: core.hasAccessToken, Outcomes: core.Registry.Accountless,
 		IsRefreshTokenTaken: func(ctx context.Context, in *model.Import) bool { return core.Actors.IsRefreshTokenTaken(ctx, in) },

@@ -25,18 +25,6 @@ var errRevocationPending = &model.Unavailable{
 	Err: model.ErrProviderUnavailable, Reason: ReasonRevocationPending, RetryAfter: revocationWait,
 }
 
-// DisconnectLeaked lets a mass revocation reach an account before a new grant replaces its tokens, which could not be
-// revoked afterwards. Call it before [Service.AwaitRevocations]. If it fails, the consent goes on, and the report lists
-// the old grant.
-func (s *Service) DisconnectLeaked(ctx context.Context, ref model.Ref) {
-	if s.cfg.DisconnectEarly == nil {
-		return
-	}
-	if err := s.cfg.DisconnectEarly(ctx, ref); err != nil {
-		s.cfg.Logger.Warn("a consent could not let mass revocations reach its account first", "account", ref.String(), "err", err)
-	}
-}
-
 // AwaitRevocations waits briefly for the revocations that could invalidate a new grant for an account. Call it before the
 // provider is asked for the grant. It fails only if the person has to come back later.
 func (s *Service) AwaitRevocations(ctx context.Context, ref model.Ref, integration string) error {
@@ -53,13 +41,15 @@ func (s *Service) AwaitRevocations(ctx context.Context, ref model.Ref, integrati
 	}
 }
 
-// IsBeingRevoked reports whether a pending revocation would invalidate a grant that has just arrived. Only now is its
+// IsBeingRevoked reports whether a revocation may invalidate a grant that has just arrived. Only now is its
 // person known, who may have had another account.
 func (s *Service) IsBeingRevoked(ctx context.Context, g *Grant) bool {
 	if len(g.GrantID) == 0 || revocationrules.Of(&s.integration(g.Integration).Entry).RevokesSingleTokens() {
 		return false
 	}
+	s.disconnectLeakedOfPerson(ctx, g)
 	q := model.ConsentQuery{Ref: g.Ref, Integration: g.Integration, GrantIDs: [][]byte{g.GrantID, g.SecondGrantID}}
+	q.GrantAge = time.Since(g.SentAt)
 	return s.conflict(ctx, q) == model.ConflictPending
 }
 

@@ -2,6 +2,7 @@ package intake
 
 import (
 	"context"
+	"iter"
 	"log/slog"
 
 	"github.com/grantd/grantd/internal/connect/records"
@@ -58,8 +59,8 @@ type Config struct {
 	// RevocationConflict asks all shards how their pending revocations affect a consent. With an error, it returns what
 	// the other shards have answered. It may be nil.
 	RevocationConflict func(context.Context, model.ConsentQuery) (model.RevocationConflict, error)
-	// DisconnectEarly disconnects an account now if a mass revocation has yet to do so. It may be nil.
-	DisconnectEarly func(context.Context, model.Ref) error
+	// DisconnectEarly disconnects some accounts now if a mass revocation has yet to do so. It may be nil.
+	DisconnectEarly func(context.Context, iter.Seq2[*model.AccountView, error]) error
 	// Identify keeps a grant whose external account is not known, asks the provider for a while, and admits the grant
 	// again with a refusal. It may be nil.
 	Identify func(context.Context, Grant) error

@@ -46,6 +46,12 @@ func (st *Store) Running() ([]Job, error) { return st.byAge(groupRunning, (*Job)
 // Emptied is [Store.Running] for the deletions of which only the copies are left.
 func (st *Store) Emptied() ([]Job, error) { return st.byAge(groupEmptied, (*Job).isEmptied) }
 
+// DisconnectingRevocations returns the mass revocations that have yet to reach some of their accounts.
+func (st *Store) DisconnectingRevocations() ([]Job, error) {
+	isDisconnecting := func(j *Job) bool { return j.Stage == StageDisconnecting }
+	return st.find(groupRunning, isDisconnecting, math.MaxInt, prefixRevocation)
+}
+
 func (st *Store) byAge(group string, matches func(*Job) bool) ([]Job, error) {
 	all, err := st.find(group, matches, math.MaxInt, prefixRevocation, prefixDeletion, prefixUserDeletion)
 	sortByAge(all)

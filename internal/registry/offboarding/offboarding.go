@@ -20,7 +20,6 @@ import (
 
 // Accounts are the accounts of all shards.
 type Accounts interface {
-	Account(ctx context.Context, ref model.Ref) (model.AccountView, error)
 	Accounts(ctx context.Context, q model.Query) (model.Page, error)
 	History(ctx context.Context, ref model.Ref, below uint64, limit int) (model.History, error)
 	Disconnect(ctx context.Context, ref model.Ref, revoke model.Revoke) (model.AccountView, error)

@@ -212,11 +212,6 @@ func TestRevocationEndsWhatItFound(t *testing.T) {
 	}
 }
 
-// Account implements Accounts.
-func (h *histories) Account(context.Context, model.Ref) (model.AccountView, error) {
-	return model.AccountView{}, model.ErrNotFound
-}
-
 // Accounts returns the accounts in two pages.
 func (h *histories) Accounts(_ context.Context, q model.Query) (model.Page, error) {
 	half := len(h.all) / 2
