@@ -3,6 +3,7 @@ package actors
 import (
 	"errors"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"github.com/grantd/grantd/actors/admission"
@@ -29,6 +30,7 @@ func (sh *shard) refreshTasks() schedule.Tasks {
 	sys, most := sh.sys, sh.sys.policy.ShardConcurrency
 	return schedule.Tasks{
 		Due: sh.store.Due, Next: sh.store.NextDue, Wait: sys.schedulePause, MaxInFlight: most, MaxPerIntegration: max(1, most*3/4),
+		Preferred: sh.preferredProbe,
 		Slack: func(ref model.Ref) time.Duration {
 			rec, _, err := sh.store.LoadCached(ref)
 			if err != nil {
@@ -49,6 +51,23 @@ func (sh *shard) refreshTasks() schedule.Tasks {
 			}, func() { arrived(); sh.sched.Finished(e.Ref) })
 		},
 	}
+}
+
+// preferredProbe implements [schedule.Tasks.Preferred]. While an integration needs probes, it prefers an account whose
+// last refresh has not failed, because that account is the most likely to work.
+func (sh *shard) preferredProbe(entries []model.Due) int {
+	id, needsProbes := entries[0].Integration, false
+	if sh.sys.integration(id) != deleted { // Otherwise Inspect would create its health again.
+		sh.sys.admission.Inspect(id, func(m *health.Machine, _ time.Time) { needsProbes = m.NeedsProbes() })
+	}
+	if !needsProbes {
+		return -1
+	}
+	return slices.IndexFunc(entries, func(e model.Due) bool {
+		rec, _, err := sh.store.LoadCached(e.Ref)
+		// A check can fail without leaving a count of failures.
+		return err == nil && rec.Renews() && rec.Schedule.Failures == 0
+	})
 }
 
 // schedulePause implements [schedule.Tasks.Wait].

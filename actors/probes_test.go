@@ -89,3 +89,40 @@ func (f failingAccounts) checkTurns(t *testing.T, r *rig) {
 	time.Sleep(2 * time.Minute) // The others may have paused the integration again.
 	r.wantAllWork([]model.Ref{works})
 }
+
+// A turn for each of these accounts would take longer than a refresh token lives.
+func TestAnAccountThatHasNotFailedGetsTheNextProbe(t *testing.T) {
+	for _, failure := range []*model.Failure{
+		refusal(model.Misconfigured, "invalid_client", 401),
+		refusal(model.Transient, "http_503", 503),
+	} {
+		for name, failing := range map[string]failingAccounts{
+			"one shard":  {failure: failure, sameShard: true},
+			"all shards": {failure: failure},
+		} {
+			t.Run(failure.Code+"/"+name, func(t *testing.T) {
+				bubbleWith(t, strict.Options{AccessTTL: 10 * time.Minute, RefreshTTL: 25 * time.Minute}, failing.checkGrantSurvives)
+			})
+		}
+	}
+}
+
+func (f failingAccounts) checkGrantSurvives(t *testing.T, r *rig) {
+	works := model.Ref{Tenant: "acme", ID: "crm"}
+	failing := f.refs(works, 40)
+	for i, ref := range failing { // They are due one by one, so most of them wait for a probe.
+		r.importGrant(model.Import{Ref: ref, ExpiresAt: time.Now().Add(time.Minute + time.Duration(i)*10*time.Second)})
+	}
+	r.refuseAfter(0, func(q model.TokenRequest) *model.Failure {
+		if r.holderOf(q) == works {
+			return nil
+		}
+		return f.failure
+	})
+	time.Sleep(45 * time.Minute)
+	r.bring(works, nil)
+	time.Sleep(time.Hour)
+	if a := r.get(works); a.State != model.StateActive || time.Since(a.Credential.LastRefreshAt) > 12*time.Minute {
+		t.Errorf("the account is %s, and was last refreshed at %v", a.State, a.Credential.LastRefreshAt)
+	}
+}

@@ -88,8 +88,8 @@ func (m *Machine) isUntroubled(tenant string) bool {
 	return m.parts[part{model.ScopeTenant, tenant}] == nil
 }
 
-// needsProbes reports whether the integration is paused until a request succeeds.
-func (m *Machine) needsProbes() bool { return m.in.Broken || m.all.opened > 0 }
+// NeedsProbes reports whether the integration is paused until a request succeeds.
+func (m *Machine) NeedsProbes() bool { return m.in.Broken || m.all.opened > 0 }
 
 // isFreshProbe reports whether a caller of an untroubled tenant may pass a pause of the integration. Such callers
 // have turns of their own, or a few tenants that fail could take all probes.
@@ -98,7 +98,7 @@ func (m *Machine) isFreshProbe(r *Request, now time.Time) bool {
 		return true
 	}
 	newCaller := r.Urgent && !r.passed
-	due := m.needsProbes() && !now.Before(m.freshProbe)
+	due := m.NeedsProbes() && !now.Before(m.freshProbe)
 	return newCaller && due && m.isUntroubled(r.Account.Tenant)
 }
 

@@ -229,7 +229,7 @@ func (m *Machine) SchedulePause(due, now time.Time) *model.Unavailable {
 		return model.CauseHeld.Refusal(model.ScopeIntegration, m.gate.untilProbe(now), "")
 	}
 	pause := cmp.Or(m.clientRefusal(&Request{}, now), m.pause(&m.all, &Request{}, m.sparesWorkingTenant(now), now))
-	if !m.needsProbes() {
+	if !m.NeedsProbes() {
 		return pause
 	}
 	return m.turn.wait(due, pause, now)

@@ -12,6 +12,7 @@ const headStart = 250 * time.Millisecond
 
 // turn keeps the next probe for the longest overdue account that any shard has asked about. A failure moves an
 // account's entry to the back, so the accounts take turns. If they raced, failing ones could win each time.
+// A shard reports an account that has not failed as longer overdue than all accounts that have.
 type turn struct {
 	due   time.Time // that account's entry in the schedule
 	until time.Time

@@ -110,9 +110,10 @@ func (b *backlog) next(now time.Time) (*dueQueue, error) {
 	return nil, nil
 }
 
-// pop removes the first entry. There must be one.
-func (q *dueQueue) pop() model.Due {
-	e := q.entries[0]
+// pop removes the entry at index i.
+func (q *dueQueue) pop(i int) model.Due {
+	e := q.entries[i]
+	copy(q.entries[1:], q.entries[:i])
 	q.entries[0] = model.Due{}
 	q.entries = q.entries[1:]
 	return e

@@ -87,7 +87,7 @@ func TestEntriesReadForEachAccountDoNotGrowWithTheBacklog(t *testing.T) {
 						b.pause(q, now.Add(time.Minute))
 						continue
 					}
-					e := q.pop()
+					e := q.pop(0)
 					b.markReady(q)
 					if woken[e.Ref] {
 						t.Fatalf("%v is woken twice", e.Ref)
@@ -152,7 +152,7 @@ func TestEntryThatWasWrittenBehindTheReadingIsWoken(t *testing.T) {
 		if q == nil || err != nil {
 			break
 		}
-		e := q.pop()
+		e := q.pop(0)
 		b.markReady(q)
 		got = append(got, e)
 		if e != stuck {
@@ -165,7 +165,7 @@ func TestEntryThatWasWrittenBehindTheReadingIsWoken(t *testing.T) {
 	if more, err := b.recheck(now, func(model.Due) bool { return false }); more || err != nil {
 		t.Fatal(more, err)
 	}
-	if q, _ := b.next(now); q == nil || q.pop() != stuck {
+	if q, _ := b.next(now); q == nil || q.pop(0) != stuck {
 		t.Error("an account that could not commit is forgotten")
 	}
 }

@@ -45,7 +45,11 @@ type Tasks struct {
 	// Due returns the entries after the given one whose time has come, and Next the time of the first after it.
 	Due  func(now time.Time, after model.Due, limit int) ([]model.Due, error)
 	Next func(after model.Due) (time.Time, bool, error)
-	// Wait is for how long nothing can be done for the integration whose first entry is e; 0: it can.
+	// Preferred returns the index of the entry that goes before an integration's other overdue entries, or -1 if they
+	// go in order of time. It may be nil.
+	Preferred func(entries []model.Due) int
+	// Wait is for how long nothing can be done for the integration whose next entry is e; 0: it can. The time of a
+	// preferred entry is moved back, so that it also ranks before the other entries of other shards.
 	// closed reports whether its provider is the cause, and not that there is much to do.
 	Wait func(e model.Due, now time.Time) (pause time.Duration, closed bool)
 	// Begin begins the task of an entry, which finishes with [Scheduler.End]. It does

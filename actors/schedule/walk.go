@@ -116,7 +116,8 @@ func (w *schedulerLoop) beginSome(now time.Time) error {
 		if q == nil || err != nil {
 			return err
 		}
-		if wait, closed := w.tasks.Wait(q.entries[0], now); wait > 0 {
+		i, ranked := w.choose(q)
+		if wait, closed := w.tasks.Wait(ranked, now); wait > 0 {
 			if closed {
 				q.ready = now.Add(wait)
 			}
@@ -131,7 +132,7 @@ func (w *schedulerLoop) beginSome(now time.Time) error {
 			w.backlog.pause(q, now.Add(wait))
 			continue
 		}
-		e := q.pop()
+		e := q.pop(i)
 		w.backlog.markReady(q)
 		if w.take(e) {
 			w.begun++
@@ -139,6 +140,21 @@ func (w *schedulerLoop) beginSome(now time.Time) error {
 		}
 	}
 	return nil
+}
+
+// preferredLead is how much longer a preferred entry counts as overdue.
+const preferredLead = 365 * 24 * time.Hour
+
+// choose returns the index of the queue's next entry, and that entry as [Tasks.Wait] gets it.
+func (s *Scheduler) choose(q *dueQueue) (int, model.Due) {
+	if s.tasks.Preferred != nil {
+		if i := s.tasks.Preferred(q.entries); i >= 0 {
+			e := q.entries[i]
+			e.At = e.At.Add(-preferredLead)
+			return i, e
+		}
+	}
+	return 0, q.entries[0]
 }
 
 // hasShare reports whether an integration has as many tasks in flight as it may. If so, the
