@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"net/http"
 	"path"
 	"slices"
 	"testing"
@@ -156,6 +157,43 @@ func TestAMassRevocationRefusesNobodyWhoseGrantItCannotReach(t *testing.T) {
 				}
 				if _, err := c.Admin.Token(t.Context(), adasAccount.String(), 0); err != nil {
 					t.Errorf("the old account was disconnected early: %v", err)
+				}
+			})
+		})
+	}
+}
+
+// On its own, a deletion spares a grant that another tenant shares, and destroys its tokens.
+func TestADeletionDoesNotOvertakeAMassRevocation(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct {
+		deletion, revokedTenant string
+		isSpared                bool
+	}{
+		"a user":             {deletion: "/v1/tenants/acme/users/u", revokedTenant: "acme"},
+		"a tenant":           {deletion: "/v1/tenants/acme", revokedTenant: "acme"},
+		"an unselected user": {deletion: "/v1/tenants/acme/users/u", revokedTenant: "abc", isSpared: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			synctest.Test(t, func(t *testing.T) {
+				c, p := startConsents(t, providerQuirks{})
+				connectAs := func(link wire.NewLink, code string) {
+					link.Integration = "crm"
+					c.Invite(link).Answer("code", code).Want("n1", connect.OutcomeDone)
+				}
+				for i := range 10 {
+					connectAs(wire.NewLink{Tenant: "abc", Account: fmt.Sprint("a", i)}, fmt.Sprintf("abc%d.old", i))
+				}
+				connectAs(wire.NewLink{Tenant: "acme", Account: "zoe", User: "u"}, "zoe.old")
+				connectAs(wire.NewLink{Tenant: "globex", Account: "zoe"}, "zoe.shared")
+				startSlowRevocation(c, wire.NewRevocation{Tenant: test.revokedTenant})
+				if w := c.Call("n1", nodetest.AdminKey, "DELETE "+test.deletion, ""); w.Code != http.StatusAccepted {
+					t.Fatalf("the deletion gets %d %s", w.Code, w.Body)
+				}
+				time.Sleep(2 * time.Minute)
+				if p.lives("zoe.old") != test.isSpared {
+					t.Errorf("the living grants are %v", p.isAlive)
 				}
 			})
 		})

@@ -25,11 +25,20 @@ func (o *Offboarding) disconnect(ctx context.Context, j jobs.Job, w *work) error
 	if err != nil {
 		return err
 	}
+	var revocations []jobs.Job // They go first, because a deletion spares shared grants, and then destroys their tokens.
+	if j.Deletes() {
+		if revocations, err = o.Jobs.DisconnectingRevocations(); err != nil {
+			return err
+		}
+	}
 	err = each(page.Accounts, func(a model.AccountView) error {
 		if a.State != model.StateDisconnected {
 			if err := w.pace.Wait(ctx); err != nil {
 				return err
 			}
+		}
+		if err := o.disconnectFor(ctx, revocations, &a.Account); err != nil {
+			return err
 		}
 		return o.disconnectAccount(ctx, j, a.Ref)
 	})

@@ -16,12 +16,23 @@ func (o *Offboarding) DisconnectEarly(ctx context.Context, accounts iter.Seq2[*m
 		return err
 	}
 	for a, err := range accounts {
-		for _, j := range running {
-			if err == nil && hasYetToRevoke(&j, &a.Account) {
-				err = o.disconnectAccount(ctx, j, a.Ref)
-			}
+		if err == nil {
+			err = o.disconnectFor(ctx, running, &a.Account)
 		}
 		if err != nil && !gone(err) {
+			return err
+		}
+	}
+	return nil
+}
+
+// disconnectFor disconnects an account for each of some mass revocations that has yet to reach it.
+func (o *Offboarding) disconnectFor(ctx context.Context, revocations []jobs.Job, a *model.Account) error {
+	for _, j := range revocations {
+		if !hasYetToRevoke(&j, a) {
+			continue
+		}
+		if err := o.disconnectAccount(ctx, j, a.Ref); err != nil {
 			return err
 		}
 	}
