@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/grantd/grantd/actors/admission"
 	"github.com/grantd/grantd/actors/health"
 	"github.com/grantd/grantd/actors/protocol"
 	"github.com/grantd/grantd/actors/refusal"
@@ -78,15 +77,10 @@ func (s *System) schedulePause(e model.Due, now time.Time) (pause time.Duration,
 	if in := s.integration(e.Integration); in == deleted || in.Pause.On() || s.isTooLateToRefresh() {
 		return schedule.RecheckEvery, true
 	}
-	switch why := s.admission.SchedulePause(e.Integration, model.WorkRefresh, e.At); {
-	case why != nil:
+	if why := s.admission.SchedulePause(e.Integration, model.WorkRefresh, e.At); why != nil {
 		return min(max(why.RetryAfter, time.Millisecond), pauseRecheck) + rand.N(resumeJitter), why.Cause != model.CauseQueued
-	case !s.load.HasQueue() && s.load.Refuses(s.policy.MaxDelay/2, now) != nil: // Callers go first. If they queue, Room has the share.
-		return admission.LoadWindow, false
-	case s.load.Room() == 0:
-		return admission.FullPause, false
 	}
-	return 0, false
+	return s.load.SchedulePause(s.policy.MaxDelay, now), false
 }
 
 // beginTask begins the task for which the scheduler has woken the account. A refresh that has to wait for its permit

@@ -38,3 +38,19 @@ func TestScheduledWritesLeaveRoomForCallers(t *testing.T) {
 		}
 	}
 }
+
+func TestTheScheduleKeepsSomeWritesBesideAnyNumberOfCallers(t *testing.T) {
+	for _, callers := range []int{enoughRefreshes, 1000} {
+		var l Load
+		for range callers {
+			l.Commit(false)
+		}
+		begun := int64(0)
+		for ; l.SchedulePause(time.Second, time.Now()) == 0; begun++ {
+			l.Commit(true)
+		}
+		if want := l.maxScheduledWrites() / reservedDivisor; begun != want {
+			t.Errorf("beside %d callers, %d scheduled refreshes begin, want %d", callers, begun, want)
+		}
+	}
+}

@@ -16,8 +16,8 @@ import (
 // does a pause of the disk: only a queue that stays is overload. How long providers take does
 // not count, and callers that join a refresh under way are never refused.
 //
-// Scheduled refreshes give way to callers. They stop at half of the delay, and they do not count among the
-// many that wait, so that a backlog of the schedule alone never has a caller refused.
+// Scheduled refreshes give way to callers. All but a few stop at half of the delay, and they do not count
+// among the many that wait, so that a backlog of the schedule alone never has a caller refused.
 //
 // A new refresh first gives way to everything that the node has begun. Otherwise each of the many
 // steps of a refresh would wait for all new callers, also for those that are then refused.
@@ -33,8 +33,8 @@ const (
 	// slow disk or network gets one for each writeSpacing of its latency, so that it does not limit their rate.
 	minScheduledWrites, scheduledWritesPerProcessor = 32, 10
 	writeSpacing                                    = 500 * time.Microsecond
-	// While callers queue, the schedule keeps a part of its writes, so that it does not stop for a long job.
-	queuedCallersDivisor = 4
+	// However many callers wait, the schedule keeps a part of its writes, so that it does not stop for a long job.
+	reservedDivisor = 4
 	// FullPause is how long scheduled refreshes wait when the node has no room for them.
 	FullPause = 10 * time.Millisecond
 	// LoadWindow is for how long the shortest wait is looked for.
@@ -176,14 +176,34 @@ func (l *Load) Refuses(delay time.Duration, now time.Time) *model.Unavailable {
 	return errBusy
 }
 
+// SchedulePause returns how long the next scheduled refresh has to give way to callers; 0: it may begin. delay is as for
+// [Load.Admit].
+func (l *Load) SchedulePause(delay time.Duration, now time.Time) time.Duration {
+	switch {
+	case l.reservedRoom() > 0:
+		return 0
+	case !l.HasQueue() && l.Refuses(delay/2, now) != nil:
+		return LoadWindow
+	case l.Room() == 0:
+		return FullPause
+	}
+	return 0
+}
+
 // Room returns how many more scheduled refreshes may begin now.
 func (l *Load) Room() int {
-	writes, writing := l.maxScheduledWrites(), l.scheduled.Load()+l.outcomes.Load()
 	if l.HasQueue() { // The callers take all other room.
-		return int(max(0, writes/queuedCallersDivisor-writing))
+		return l.reservedRoom()
 	}
-	return int(max(0, min(enoughRefreshes-l.waiting.Load(), writes-writing)))
+	return int(max(0, min(enoughRefreshes-l.waiting.Load(), l.maxScheduledWrites()-l.scheduledWrites())))
 }
+
+// reservedRoom returns how many more scheduled refreshes may begin now, however busy callers keep the node.
+func (l *Load) reservedRoom() int {
+	return int(max(0, l.maxScheduledWrites()/reservedDivisor-l.scheduledWrites()))
+}
+
+func (l *Load) scheduledWrites() int64 { return l.scheduled.Load() + l.outcomes.Load() }
 
 // spareRoom is Room for a queue that has both callers and scheduled refreshes. It ends before the node counts as
 // overloaded, because the schedule would then stop, and leave that queue to the callers.
