@@ -141,7 +141,7 @@ func recordsIn(kv registry.KV, prefix string) (all []storedWithdrawal, err error
 	return all, err
 }
 
-// Trim removes the oldest records of the largest pools, until only keep withdrawals and keep pruned keys are left.
+// Trim removes the oldest records of the largest pools, until only keep withdrawals and keep pruned values are left.
 func (st *Store) Trim(ctx context.Context, keep int) error {
 	return errors.Join(st.trim(ctx, prefixWithdrawn, keep), st.trim(ctx, prefixPruned, keep))
 }

@@ -297,7 +297,7 @@ func (a *api) deleteKey(req *request) error {
 	return nil
 }
 
-// removeKey deletes or prunes a key. The deletion of a key that is pruned already withdraws its value.
+// removeKey deletes or prunes a key. A deletion also withdraws the values of pruned keys with the id.
 func (req *request) removeKey(id string, prune bool) error {
 	keys := req.a.Registry.Keys
 	k, exists := keys.Key(id)
@@ -314,7 +314,7 @@ func (req *request) removeKey(id string, prune bool) error {
 	if prune {
 		return keys.PruneKey(&req.ctx, id)
 	}
-	return keys.DeleteKey(&req.ctx, id)
+	return keys.DeleteKeyAndPruned(&req.ctx, req.key, id)
 }
 
 func keyOf(k *access.Key) wire.Key {
