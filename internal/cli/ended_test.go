@@ -23,7 +23,7 @@ func TestDeletingAPrunedKeyWithdrawsItsValue(t *testing.T) {
 	p.run("apply -f FILE", 0)
 	p.write("keys:")
 	p.run("apply -f FILE --prune", 0, "4 to delete")
-	p.run("keys delete worker --dry-run", 0, "Nothing was changed")
+	p.run("keys delete worker --dry-run", 0, "Withdraws its values", "Nothing was changed")
 	p.run("keys delete worker", 0)
 	p.run("keys delete worker", 1, "not_found")
 	p.write(appliedFile)

@@ -147,7 +147,7 @@ func (o *traceFlags) sayWhetherItWorks(ctx context.Context, in *command.Input, a
 	switch {
 	case client.CodeOf(err) == wire.CodeNotFound:
 		if len(trace.Objects)+len(trace.Actions) == 0 {
-			in.Warn([]string{"No key has this id now, and nothing was found. Check the period, and that it is the key's id and not its name."})
+			in.Warn([]string{"No key has this id now, and nothing was found. Check the period, and that it is the key's id and not its name. If the key was pruned and has leaked, withdraw its value with grantd keys delete."})
 		}
 	case err != nil:
 		return err

@@ -87,10 +87,7 @@ func (f *forecast) changeOfKey(c wire.PlannedChange) error {
 		change, err = req.keyChange(c.ID, c.Fields)
 		change.Fresh = apikeys.NewKeyText(c.ID)
 	case !isVisible && c.Action == wire.ChangeDelete:
-		if err := keys.CheckWithdrawPruned(req.key, c.ID); !errors.Is(err, model.ErrNotFound) {
-			return err
-		}
-		return notFound()
+		return f.deletePrunedKey(c.ID)
 	case !isVisible:
 		return notFound()
 	case c.Action == wire.ChangeDelete, c.Action == wire.ChangeRetire:
@@ -113,6 +110,18 @@ func (f *forecast) changeOfKey(c wire.PlannedChange) error {
 		return err
 	}
 	return f.changeKey(old, next)
+}
+
+func (f *forecast) deletePrunedKey(id string) error {
+	err := f.req.a.Registry.Keys.CheckWithdrawPruned(f.req.key, id)
+	if errors.Is(err, model.ErrNotFound) {
+		return notFound()
+	}
+	if err == nil {
+		text := "The key is pruned already. Withdraws its values, except those that another key has."
+		f.effects = append(f.effects, wire.Effect{Kind: wire.TracedKeys, Ends: true, Count: 1, IDs: []string{id}, Text: text})
+	}
+	return err
 }
 
 func (f *forecast) changeOfWebhook(c wire.PlannedChange) error {
