@@ -45,8 +45,8 @@ the proxy's certificate. The program does not get the variables that begin with 
 
 If the account is a role at AWS, the program gets temporary credentials in AWS_ACCESS_KEY_ID,
 AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, and AWS_PROFILE is removed. These credentials are
-valid for 30 to 60 minutes. To obtain them, your grantd API key needs the permission
-tokens:read. With --renew-aws, the program instead gets a local address in
+valid for 30 to 60 minutes. To obtain them, your grantd API key needs the permissions
+tokens:read and proxy. With --renew-aws, the program instead gets a local address in
 AWS_CONTAINER_CREDENTIALS_FULL_URI, from which AWS's SDKs fetch new credentials as they need them.
 
 The command exits with the program's exit status. It exits with 127 if the program is not found,
