@@ -99,8 +99,9 @@ const exportMayBeSpent = "its tokens are from an export, and that cluster may st
 	"import its file here, and add --source-stopped. If that cluster has not refreshed it since the export and never will, only add --source-stopped"
 
 func whySourceMayRefresh(a *wire.Account) string {
-	if a.HandedBackAt.IsZero() {
-		return exportMayBeSpent
+	if a.HandedBackAt.IsZero() { // An export sets the mark, and so does a restore.
+		return "another system may have its tokens, and may have spent them; stop that system, with grantd accounts hand-back if it is a grantd, " +
+			"and import its newest tokens. If no other system has refreshed the account or ever will, add --source-stopped"
 	}
 	return "a hand-back has delivered its tokens, so another system may have spent them; stop that system, with grantd accounts hand-back if it is a grantd, " +
 		"and import its newest tokens. If it has not refreshed the account and never will, add --source-stopped"
