@@ -24,9 +24,13 @@ const (
 
 // Conflict returns the strictest conflict of the shard's pending revocations with a consent. Of other tenants' revocations,
 // only those of the consent's own grant count, so that a tenant can neither delay nor observe another one (I7). For an
-// install, which has no tenant, all count.
+// install, which has no tenant, all count. So they do for an unidentified grant, which is only refused if it is invalid.
 func (r *Revoker) Conflict(q model.ConsentQuery) (strictest model.RevocationConflict, err error) {
-	pending, err := r.index.pendingOf(model.RevocationQuery{Tenant: q.Ref.Tenant})
+	scope := model.RevocationQuery{Tenant: q.Ref.Tenant}
+	if q.IsUnidentified {
+		scope = model.RevocationQuery{Integration: q.Integration}
+	}
+	pending, err := r.index.pendingOf(scope)
 	provider := r.integration(q.Integration).Provider
 	now := time.Now()
 	for _, e := range append(pending, r.index.pendingFor(q.GrantIDs)...) {
@@ -68,7 +72,11 @@ func (e *entry) conflictWith(q *model.ConsentQuery, reachesPerson bool, now time
 	return model.NoConflict
 }
 
+// hasGrantOf is also true if the consent's person is unknown, and may be that of the revocation.
 func (e *entry) hasGrantOf(q *model.ConsentQuery) bool {
+	if q.IsUnidentified {
+		return e.Integration == q.Integration && len(e.grantIDs) > 0
+	}
 	return slices.ContainsFunc(e.grantIDs, func(id []byte) bool {
 		return slices.ContainsFunc(q.GrantIDs, func(other []byte) bool { return bytes.Equal(id, other) })
 	})

@@ -119,11 +119,6 @@ func playLeakScript(c *nodetest.Cluster, p *consents, s leakScript, r *rand.Rand
 	time.Sleep(time.Minute)
 
 	for ref, code := range connected {
-		a, err := c.Admin.Account(c.T.Context(), ref.String())
-		c.Must(err)
-		if a.Identity == wire.IdentityUnknown { // The grant was revoked before the provider could name its person.
-			continue
-		}
 		if _, err := c.Admin.Token(c.T.Context(), ref.String(), 0); err != nil || !p.lives(code) {
 			c.T.Errorf("%s has lost the grant %s; the token request ends with %v", ref, code, err)
 		}
@@ -195,6 +190,37 @@ func TestADeletionDoesNotOvertakeAMassRevocation(t *testing.T) {
 				if p.lives("zoe.old") != test.isSpared {
 					t.Errorf("the living grants are %v", p.isAlive)
 				}
+			})
+		})
+	}
+}
+
+func TestAGrantThatIsRevokedBeforeItsPersonIsNamedIsRefused(t *testing.T) {
+	t.Parallel()
+	const refusal = `401 {"message":"Bad credentials"}`
+	for name, test := range map[string]struct {
+		code, userinfo string
+		revokes        bool
+		want           connect.Outcome
+	}{
+		"a revocation has reached it":       {code: "ada.new", revokes: true, want: connect.OutcomeRevoking},
+		"the provider fails to name people": {code: "bob.new", revokes: true, userinfo: unavailableAnswer, want: connect.OutcomeDone},
+		"nothing is being revoked":          {code: "bob.new", userinfo: refusal, want: connect.OutcomeDone},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			synctest.Test(t, func(t *testing.T) {
+				c, p := startConsents(t, providerQuirks{})
+				q := providerQuirks{answerDelay: time.Second, userinfo: test.userinfo}
+				if test.revokes {
+					q.duringExchange = func() { time.AfterFunc(q.answerDelay/2, func() { disconnectAda(c, model.RevokeAlways) }) }
+				}
+				p.set(q)
+				if got := followLink(c, "second", test.code); got != test.want {
+					t.Errorf("the link ends with %s, want %s", got, test.want)
+				}
+				p.set(providerQuirks{})
+				time.Sleep(time.Minute)
 			})
 		})
 	}

@@ -14,6 +14,8 @@ type ConsentQuery struct {
 	GrantIDs [][]byte `json:"grant_ids,omitempty"`
 	// GrantAge is the time since that grant was asked for. It is no instant, because the nodes' clocks differ.
 	GrantAge time.Duration `json:"grant_age,omitempty"`
+	// IsUnidentified replaces GrantIDs if the provider has failed to name the person, who may then be anybody.
+	IsUnidentified bool `json:"unidentified,omitempty"`
 }
 
 // RevocationConflict says how a pending revocation affects a consent. Higher values are stricter. Nodes exchange the numbers.

@@ -44,13 +44,29 @@ func (s *Service) AwaitRevocations(ctx context.Context, ref model.Ref, integrati
 // IsBeingRevoked reports whether a revocation may invalidate a grant that has just arrived. Only now is its
 // person known, who may have had another account.
 func (s *Service) IsBeingRevoked(ctx context.Context, g *Grant) bool {
-	if len(g.GrantID) == 0 || revocationrules.Of(&s.integration(g.Integration).Entry).RevokesSingleTokens() {
+	if revocationrules.Of(&s.integration(g.Integration).Entry).RevokesSingleTokens() {
 		return false
+	}
+	if len(g.GrantID) == 0 {
+		return g.hasFailedLookup() && s.wasRevokedUnidentified(ctx, g)
 	}
 	s.disconnectLeakedOfPerson(ctx, g)
 	q := model.ConsentQuery{Ref: g.Ref, Integration: g.Integration, GrantIDs: [][]byte{g.GrantID, g.SecondGrantID}}
 	q.GrantAge = time.Since(g.SentAt)
 	return s.conflict(ctx, q) == model.ConflictPending
+}
+
+// wasRevokedUnidentified reports whether a revocation seems to be why the provider has not named a new grant's person.
+// Neither sign is enough alone: most revocations are other people's, and some providers refuse tokens that lack a scope.
+func (s *Service) wasRevokedUnidentified(ctx context.Context, g *Grant) bool {
+	q := model.ConsentQuery{Ref: g.Ref, Integration: g.Integration, GrantAge: time.Since(g.SentAt), IsUnidentified: true}
+	if s.cfg.TestGrant == nil || s.conflict(ctx, q) != model.ConflictPending {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	_, isRefused := s.cfg.TestGrant(ctx, g, nil)
+	return isRefused
 }
 
 // conflict goes by the shards that answer.
