@@ -34,22 +34,23 @@ func (x *index) noteRemoved(e *entry, now time.Time) {
 	}
 }
 
+// remember uses a timer, so that an idle shard does not keep the names of deleted accounts.
 func (x *index) remember(f finished) {
-	x.forgetFinished(f.at)
 	x.finished = append(x.finished, f)
+	time.AfterFunc(finishedTime, x.forgetOldest)
 }
 
-func (x *index) forgetFinished(now time.Time) {
-	for len(x.finished) > 0 && !now.Before(x.finished[0].at.Add(finishedTime)) {
-		x.finished = x.finished[1:]
-	}
+func (x *index) forgetOldest() {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.finished[0] = finished{}
+	x.finished = x.finished[1:]
 }
 
 // finishedFor returns the finished revocations that may have invalidated a consent's grant, or may yet do so.
 func (x *index) finishedFor(q *model.ConsentQuery, now time.Time) []finished {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	x.forgetFinished(now)
 	return slices.DeleteFunc(slices.Clone(x.finished), func(f finished) bool { return !f.affects(q, now) })
 }
 
